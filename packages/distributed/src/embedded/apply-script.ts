@@ -1,4 +1,7 @@
-/** A TypeScript port of the `APPLY` Lua script. See `../redis/format/scripts.ts` for the reasoning behind it. */
+/**
+ * A TypeScript port of `APPLY`, the Lua script that runs a batch of conditional writes and invalidations.
+ * `../redis/format/scripts.ts` explains the logic.
+ */
 
 import { FOREVER } from '@mtaio/core/engine'
 import {
@@ -33,14 +36,14 @@ type AddExpiration = typeof withExpiration
 /** The behavior that differs between versions of the script. Older clients still send their own versions. */
 interface Rules {
   readonly addExpiration: AddExpiration
-  /** Whether a stored record with the same version as the step was written by that step, as happens on a retry. */
+  /** Whether a stored record that has the same version as this write came from an earlier attempt at the same write. */
   isOwn(stored: Uint8Array, step: ParsedStep): boolean
 }
 
 const TODAY: Rules = { addExpiration: withExpiration, isOwn }
-/** Clients up to 1.2.0 identify a record by its version alone. */
+/** The script that clients up to 1.2.0 send treats two records with the same version as the same write. */
 const RELEASE_1_2: Rules = { ...TODAY, isOwn: () => true }
-/** The script sent by 1.0.0 clients keeps only a marker's most recent expirations. */
+/** The script that 1.0.0 clients send forgets a tag's oldest `expireByTag` call when the tag's history is full. */
 const RELEASE_1_0: Rules = {
   ...RELEASE_1_2,
   addExpiration: (expirations, added) => [...expirations.slice(1 - MAX_EXPIRATIONS), added],
@@ -52,8 +55,8 @@ export const applyOfRelease1_0: NativeScript = planScript((plan) => runSteps(pla
 
 function runSteps(plan: PlanRun, rules: Rules): void {
   const { steps, node, isAtomic } = plan
-  // Moving records from temporary keys avoids large Lua arguments, which aren't a problem here. This error makes
-  // clients send records inline instead.
+  // Clients upload large records to a temporary key for the script to rename, because Lua is slow with large arguments.
+  // This server doesn't run Lua, so it rejects that, and the client resends the record as an argument.
   if (steps.some(({ flags }) => (flags & Flag.MOVED) !== 0))
     return node.out.error('NOSCRIPT this node moves no records')
   const answers = steps.map((step) => runStep(plan, step, !isAtomic, rules))
@@ -109,7 +112,8 @@ function isOwn(stored: Uint8Array, { action, flags, expected, envelope }: Parsed
 }
 
 /**
- * Returns a copy of the record with a new header. It keeps the stamps that tie the record to its invalidation markers.
+ * Returns a copy of the record with a new header. The generation IDs (stamps) of its tags and namespaces are kept from
+ * the old header, because the record is only valid with them.
  */
 function patched(record: Uint8Array, head: Uint8Array): Uint8Array {
   const copy = new Uint8Array(record)

@@ -18,10 +18,10 @@ interface Command {
 }
 
 const MAX_INT64 = 2n ** 63n - 1n
-/** Commands and bytes that a client may queue for EXEC. */
+/** The maximum number of commands, and their total size, that a client can queue between MULTI and EXEC. */
 const MAX_QUEUED = 16_384
 const MAX_QUEUED_BYTES = 64 * 2 ** 20
-/** The most entries that one SCAN visits, whatever its COUNT: other clients are waiting. */
+/** Caps SCAN's COUNT, because other clients are blocked while the command runs. */
 const MAX_SCANNED = 10_000
 const SYNTAX_ERROR = 'ERR syntax error'
 const NOT_AN_INTEGER = 'ERR value is not an integer or out of range'

@@ -11,8 +11,8 @@ import { Client, Tracking } from './tracking.js'
 /** The maximum size of a single reply, regardless of `maxMemory`. */
 const MAX_REPLY_BYTES = 512 * 2 ** 20
 /**
- * How far a reply can exceed `maxMemory`: enough for the headers of a million values. Only a request that repeats keys
- * needs more.
+ * Extra room for RESP headers in a reply, enough for a million values. A reply's values fit in `maxMemory` unless the
+ * request repeats keys, so the reply limit is `maxMemory` plus this.
  */
 const REPLY_HEADERS_BYTES = 16 * 2 ** 20
 /** Matches the length of a Redis run ID. */
@@ -89,8 +89,9 @@ export class NodeEngine {
   /** Stores a value under the key in argument `i`. If it can't fit, writes an error reply and returns `false`. */
   write(request: RequestReader, i: number, value: Uint8Array, expiresAt: number): boolean {
     const { bytes, starts, lengths } = request
-    // Evicting an invalidation timestamp would revive the entries it invalidated, so when timestamps use too much
-    // memory, clear everything.
+    // The legacy record format stores invalidation times in keys that can't be evicted, because that would make
+    // invalidated entries valid again. When those keys use too much memory, the only safe remedy is to clear
+    // everything.
     if (this.store.isCrowded) this.clear()
     if (expiresAt <= this.now) {
       const slot = this.find(request, i)

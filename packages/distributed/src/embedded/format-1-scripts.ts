@@ -1,4 +1,4 @@
-/** The native equivalents of `../redis/legacy/format-1-scripts.ts`, for clients that write record format 1. */
+/** TypeScript ports of the Lua scripts for the legacy record format 1 (`../redis/legacy/format-1-scripts.ts`). */
 import { FOREVER } from '@mtaio/core/engine'
 import { crc32 } from '../codec/crc32.js'
 import { FORMAT, isTombstone, VERSION_AT } from '../redis/format/envelope.js'
@@ -41,8 +41,8 @@ export const setIfNewest: NativeScript = (request, keys, node) => setUnlessNewer
 function setUnlessNewer(request: RequestReader, keys: number, node: NodeEngine, lastFormat: number): void {
   const { bytes, starts, lengths } = request
   const first = 3 + keys
-  // Moving records from temporary keys avoids large Lua arguments, which aren't a problem here. This error makes
-  // clients send records inline instead.
+  // The client wants to rename records from temporary keys, a workaround for Lua being slow with large arguments. This
+  // server doesn't need it, and this error makes the client resend the records as arguments.
   if (request.text(first + 1) === 'move') return node.out.error('NOSCRIPT this node moves no records')
   const timestamps = request.integer(first)
   const records = keys - timestamps
@@ -143,5 +143,5 @@ export const increment: NativeScript = (request, keys, node) => {
   if (node.write(request, 3, stored, expiresAt)) out.bulk(stored)
 }
 
-/** The flags of a record whose value is a number and nothing else. */
+/** The header flags of a record that holds a plain number, with no optional fields. */
 const BARE_NUMBER = 64

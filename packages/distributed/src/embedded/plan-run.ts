@@ -1,6 +1,7 @@
 /**
- * The state of one script execution for record format 2: its plan (the encoded list of steps), keys, and invalidation
- * markers. This is a TypeScript port of `MARKERS` in `../redis/format/scripts.ts`.
+ * Parses the batch of operations (the *plan*) that a client passes to a script, and manages the *markers* that it uses:
+ * the keys that record when each tag or namespace was last invalidated. This is a TypeScript port of `MARKERS` in
+ * `../redis/format/scripts.ts`.
  */
 
 import { FOREVER } from '@mtaio/core/engine'
@@ -14,7 +15,7 @@ import type { RequestReader } from './protocol.js'
 
 const FIRST_KEY = 3
 
-/** A mutable copy of a namespace's or tag's invalidation marker, used while the script runs. */
+/** A mutable copy of a tag's or namespace's invalidation metadata (its marker), saved when the script ends. */
 export type OpenMarker = { -readonly [Field in keyof Marker]: Marker[Field] } & {
   /** The marker's stored bytes, or `undefined` if it doesn't exist. */
   bytes: Uint8Array | undefined
@@ -25,7 +26,10 @@ export type OpenMarker = { -readonly [Field in keyof Marker]: Marker[Field] } & 
 
 export interface OpenGroup {
   readonly markers: readonly OpenMarker[]
-  /** The leading items of `markers`, whose stamps (marker IDs) are written into the record. */
+  /**
+   * The subset of `markers` whose generation IDs are copied into the record. The others are only checked for
+   * invalidations.
+   */
   readonly stamping: readonly OpenMarker[]
 }
 
@@ -41,13 +45,16 @@ export interface ParsedStep {
   readonly envelope: Uint8Array
 }
 
-/** The result of a step: an `Answer` code, or bytes such as a conflicting version. */
+/** The result of one operation in a script call: an `Answer` code, or bytes such as a conflicting version. */
 export type StepAnswer = number | Uint8Array
 
 /** Thrown to abort a script after its error reply has been written. */
 class Refused extends Error {}
 
-/** Wraps `run` in a script that parses the request's plan first, and replies with an error if it's malformed. */
+/**
+ * Creates a script that parses the list of operations in the request and passes it to `run`. A malformed list gets an
+ * error reply.
+ */
 export function planScript(run: (plan: PlanRun) => void): NativeScript {
   return (request, keys, node) => {
     try {
@@ -75,7 +82,10 @@ export class PlanRun {
   readonly #view: DataView
   #at = 0
 
-  /** @throws RangeError if the plan doesn't match the request's keys and arguments */
+  /**
+   * @throws RangeError if the encoded operations (the script's first argument) don't match the request's keys and
+   *   arguments
+   */
   constructor(
     readonly request: RequestReader,
     private readonly keys: number,
@@ -142,7 +152,10 @@ export class PlanRun {
     if (slot >= 0) this.node.store.delete(slot)
   }
 
-  /** Deletes the cache's root marker, which is first in the plan, and its backup copy. */
+  /**
+   * Deletes the root namespace's metadata key and its backup, which invalidates all of the cache's entries on this
+   * server.
+   */
   deleteRoot(): void {
     this.delete(this.#firstMarker)
     if (this.hasSpares) this.delete(this.#firstMarker + this.#markers.length)
@@ -251,12 +264,17 @@ function itemAt<Item>(items: readonly Item[], number: number): Item {
   return item
 }
 
-/** Whether one of the markers was invalidated after the instant. */
+/**
+ * Whether any of a record's tags or namespaces was invalidated after `instant`, the timestamp of the record's version.
+ */
 export function isOlder({ markers }: OpenGroup, instant: Instant): boolean {
   return markers.some(({ invalidated }) => invalidated > instant)
 }
 
-/** Returns a copy of the record with the stamps (IDs) of the group's markers written at offset `at`. */
+/**
+ * Returns a copy of the record with the current generation IDs (stamps) of its namespaces and tags written at offset
+ * `at`.
+ */
 export function stamped(record: Uint8Array, at: number, { stamping }: OpenGroup): Uint8Array {
   const copy = new Uint8Array(record)
   for (const [i, { stamp }] of stamping.entries()) putWord(copy, at + 4 * i, stamp)

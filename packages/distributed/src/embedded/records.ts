@@ -51,7 +51,9 @@ export class Records {
     this.segmentBytes = Math.min(MAX_SEGMENT_BYTES, Math.max(MIN_SEGMENT_BYTES, wanted))
   }
 
-  /** The most memory that the buffers take when they hold this many bytes of records. */
+  /**
+   * Returns an upper bound on the buffer memory needed for `bytes` bytes of records, including holes left by deletions.
+   */
   memoryFor(bytes: number): number {
     return bytes * 1.25 + 5 * this.segmentBytes
   }

@@ -34,12 +34,13 @@ const PAGE_BYTES = PAGE_SLOTS * (SLOT_WORDS + 4) * 4
  * There's one hash bucket per this many bytes of `maxMemory`, which keeps chains short even with the smallest entries.
  */
 const BYTES_PER_BUCKET = 512
-/** A larger table costs more than longer chains: each search would read another page of memory. */
+/** Caps the hash table's size. Beyond this, poor memory locality slows lookups more than longer chains would. */
 const MAX_BUCKETS = 2 ** 20
 
 /**
- * Whether a value is an invalidation timestamp of record format 1 (redis/legacy/format-1-timestamps.ts): a tombstone that never expires.
- * If one were evicted, the entries that it invalidated would be valid again.
+ * Whether a value records the time of a tag or namespace invalidation in the legacy record format
+ * (redis/legacy/format-1-timestamps.ts). Such a value looks like a tombstone that never expires. It must not be
+ * evicted, or the entries that it invalidated would become valid again.
  */
 function isInvalidation(bytes: Uint8Array, start: number, length: number): boolean {
   return length >= 24 && bytes[start] === 1 && (bytes[start + 1]! & 1) === 1 && timeOf(bytes, start + 18) === 0
@@ -97,7 +98,9 @@ export class ByteStore {
     return this.records.allocated + this.words.length * PAGE_BYTES
   }
 
-  /** Whether invalidation timestamps take more than an eighth of the memory. */
+  /**
+   * Whether the entries that can't be evicted (legacy invalidation timestamps) take more than an eighth of `maxMemory`.
+   */
   get isCrowded(): boolean {
     return this.pinnedBytes > this.options.maxMemory / 8
   }
@@ -129,9 +132,9 @@ export class ByteStore {
   }
 
   /**
-   * Reports a read to the eviction policy. FIFO ignores reads, so it would evict an invalidation marker before the
-   * records that depend on it, turning them all into misses. To prevent that, reading a marker moves it to the back of
-   * the FIFO queue.
+   * Reports a read to the eviction policy. FIFO ignores reads, so it would evict a tag's or namespace's metadata key
+   * before the newer entries that depend on it, turning them all into misses. To prevent that, reading a metadata key
+   * moves it to the back of the FIFO queue.
    */
   touch(slot: number): void {
     if (this.isPinned(slot)) return
@@ -167,10 +170,10 @@ export class ByteStore {
   }
 
   /**
-   * Stores copies of a key and a value, evicting others where there is no room.
+   * Copies a key and value into the store, evicting other entries if necessary.
    *
-   * @param expiresAt - epoch ms, `Infinity` for never
-   * @returns false, with nothing changed, for an entry that cannot fit
+   * @param expiresAt - the expiration time in ms since the epoch, or `Infinity` for none
+   * @returns `false` if the entry is too large to fit, in which case nothing is changed
    */
   set(keys: Uint8Array, keyAt: number, keyLength: number, value: Uint8Array, expiresAt: number): boolean {
     const { policy, records } = this

@@ -20,8 +20,8 @@ import type { MissedWrites } from './health/missed-writes.js'
 /** How long a writer may skip publishing after a check that found no listening near cache, in ms. */
 export const NOTICE = 1000
 /**
- * How long a write waits to learn whether a near cache is listening, in ms. In a Redis Cluster, the listeners key may
- * be on an unresponsive shard.
+ * How long a write waits for the GET that checks whether any near cache is subscribed, in ms. The wait is short
+ * because, in a Redis Cluster, that GET may go to an unresponsive shard that the write doesn't need.
  */
 const LISTENER_CHECK_TIMEOUT = 100
 const REFUSED_IN_SCRIPT = 'NOPUBLISH'
@@ -50,8 +50,8 @@ export interface AnnouncingServer {
 
 export class Announcer {
   /**
-   * Publishing can be skipped until this time (by `ClusterClock.elapsed`), because no near cache can be relying on it
-   * yet.
+   * Changes don't need to be published until this time (by `ClusterClock.elapsed`). The last check found no subscribed
+   * near cache, and a new one waits `NOTICE` ms before it relies on the messages.
    */
   #quietUntil = LONG_AGO
   /** Whether the last check found a near cache listening for published changes. */
@@ -63,8 +63,9 @@ export class Announcer {
   constructor(private readonly server: AnnouncingServer) {}
 
   /**
-   * Runs a script that may modify its keys, and notifies any listening near caches. Time permitting, it resolves only
-   * after publishing the keys or, if that fails, trying to delete the listeners key.
+   * Runs a script that may modify its keys, and publishes those keys to any subscribed near caches. If publishing
+   * fails, it tries to make the near caches empty themselves instead. It waits for the notification unless the deadline
+   * is too close.
    */
   async run(script: Script, keys: Command, args: Command, options: SendOptions, run: RunScript): Promise<Answer> {
     this.#lookIfDue()
@@ -98,8 +99,8 @@ export class Announcer {
       const { error } = await server.request(command, each)
       if (error !== undefined && this.#isHeard) await this.#dismissListeners(each)
     }
-    // If the listener check went unanswered, publish in the background so that the caller doesn't wait for this server
-    // twice.
+    // The server may not have responded to the check for subscribers above. Unless one is known to exist, publish in
+    // the background, so that the caller doesn't wait for an unresponsive server again.
     if (this.#isHeard) await publish(options)
     else void publish(this.#inBackground())
   }
@@ -124,8 +125,8 @@ export class Announcer {
   }
 
   /**
-   * Deletes the listeners key, which makes near caches empty themselves. After a temporary failure, the deletion is
-   * queued for retry.
+   * Makes subscribed near caches empty themselves, by deleting the key through which they announce their presence.
+   * After a temporary failure, the deletion is queued for retry.
    */
   async #dismissListeners(options: SendOptions): Promise<void> {
     const { server } = this

@@ -21,8 +21,8 @@ export class Bookkeeping {
   constructor(private readonly server: Server) {}
 
   /**
-   * Reads a key like GET, without keeping the process alive. Never rejects. Call it only after the server's key layout
-   * has been detected.
+   * Reads a key like GET, without keeping the process alive. Never rejects. Call it only after the server's first
+   * response, because batching depends on knowing whether the server uses hash slots.
    */
   async get(key: string): Promise<Answer> {
     this.#batch ??= { keys: new Set(), answers: Promise.resolve().then(() => this.#send()) }

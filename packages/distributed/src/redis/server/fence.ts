@@ -2,14 +2,15 @@
  * Prevents the cache-aside race condition: a *fence* stops a value from being stored if it was invalidated after the
  * read that it's based on.
  *
- * The server-side script rejects a write if any of its tag or namespace markers has changed since the read. Only the
- * client knows whether that change matters, so it applies these rules:
+ * Each tag and namespace has a *marker*, a key that records its last invalidation. The server-side script rejects a
+ * write if any of its markers may have changed since the read. The client then decides whether the change matters:
  *
- * - A marker that the read fetched must have the same stamp and no newer invalidation.
- * - A loader may supply its tags only when it finishes, so their markers weren't fetched. However, the server numbers
- *   its invalidations, so they can be compared with the last sequence number that the read saw. If the read saw none
- *   (on another Redis Cluster shard or another replica), timestamps are compared instead, with a safety margin. An
- *   invalidation that this client knew about before the read is always treated as older.
+ * - If the read fetched the marker, it must not have been recreated or have recorded a newer invalidation.
+ * - The read can't fetch the markers of tags that the loader supplies when it finishes. The server numbers its
+ *   invalidations, so the tag's last one is compared with the latest number that the read saw.
+ * - If the read saw no number, because it went to another shard or replica, timestamps are compared instead, with a
+ *   safety margin.
+ * - An invalidation that this client knew about before the read never matters.
  * - A `deleteByPrefix` matters only if its prefix matches the key.
  */
 
@@ -25,8 +26,8 @@ import type { RedisLookup } from './found.js'
 import type { RemoteServer } from './remote-server.js'
 
 /**
- * The allowance for clock skew between clients, in ms. An invalidation this close before a read is treated as coming
- * after it.
+ * The allowance for clock skew between clients, in ms. An invalidation whose timestamp is up to this much earlier than
+ * a read may really have followed it, and is treated as if it did.
  */
 export const UNCERTAINTY = 500
 /** The size limit of each map in `KnownInvalidations`, measured roughly in key characters. */
@@ -34,8 +35,8 @@ const MAX_KNOWN_WEIGHT = 1_000_000
 const ITEM_WEIGHT = 100
 
 /**
- * Remembers the invalidations that this client has seen. Forgetting one can cause a loaded value to be rejected once,
- * but never lets a stale value be stored.
+ * Remembers the invalidations that this client has seen, which proves that they precede any load that starts later.
+ * Forgetting one is safe: at worst, a loaded value is rejected once.
  */
 export class KnownInvalidations {
   /** The number of invalidations recorded so far. Reads save it to identify which ones were known at the time. */
@@ -49,8 +50,9 @@ export class KnownInvalidations {
   }
 
   /**
-   * Returns the `Instant` (version time and counter) of the marker's last known invalidation, or 0 if there's none.
+   * Returns the logical timestamp of a tag's or namespace's last known invalidation, or 0 if there's none.
    *
+   * @param marker - the tag's or namespace's metadata key
    * @param learned - an earlier value of `this.learned`; invalidations recorded since then are ignored
    */
   instantOf(marker: string, learned: number): Instant {
@@ -59,8 +61,8 @@ export class KnownInvalidations {
   }
 
   /**
-   * Returns a server's log of `deleteByPrefix` calls for the namespace, up to at least sequence number `latest`. An
-   * unreadable log is treated as lost.
+   * Returns a server's log of `deleteByPrefix` calls for the namespace, up to at least sequence number `latest`. If the
+   * log can't be read, the calls are assumed to have matched every key.
    */
   prefixLogOn(server: RemoteServer, space: KeySpace, latest: number, deadline: number): Promise<PrefixLog> {
     const id = `${server.id} ${space.path}`
@@ -78,8 +80,8 @@ export class KnownInvalidations {
 
 export class Fence implements WriteFence {
   /**
-   * The sequence number up to which invalidations are known not to affect this write, keyed by the server and the
-   * marker that holds the sequence counter.
+   * Servers number their invalidations. This holds the highest number that `allows` has found harmless, so that a retry
+   * of the write isn't rejected for it again. It's keyed by the server ID and the key that holds the counter.
    */
   #passed: Map<string, number> | undefined
 
@@ -135,9 +137,11 @@ export class Fence implements WriteFence {
   }
 
   /**
-   * Whether a marker's current state on a server shows an invalidation since the read.
+   * Whether a tag or namespace may have been invalidated on this server since the read.
    *
-   * @param first - the key of the marker whose sequence counter numbers the invalidations of `key`
+   * @param first - the key that holds the counter with which the server numbers invalidations
+   * @param key - the tag's or namespace's metadata key
+   * @param marker - the current value of `key`
    */
   isBrokenBy(server: RemoteServer, first: string, key: string, marker: Marker | null): boolean {
     const stamp = this.#stampOf(server, key)
@@ -150,8 +154,8 @@ export class Fence implements WriteFence {
   }
 
   /**
-   * Returns the sequence number up to which the namespace's `deleteByPrefix` calls are known to precede the read. A
-   * marker doesn't record calls from before its creation, so the read's timestamp is the fallback.
+   * Returns the sequence number up to which the namespace's `deleteByPrefix` calls are known to precede the read. If
+   * the read saw no such number, the read's time is used instead, since sequence numbers track the time in µs.
    */
   prefixedOn(server: RemoteServer, marker: string): number {
     const seen = this.found.copyOn(server)?.marker(marker)
@@ -165,13 +169,14 @@ export class Fence implements WriteFence {
   }
 
   /**
-   * Returns the random stamp that a marker must still have, or 0 if any will do. A different stamp means that the
-   * marker was lost, possibly along with an invalidation.
+   * Returns the generation ID (stamp) that a tag's or namespace's metadata key must still have, or 0 if any will do. A
+   * different ID means that the key was lost and recreated, so an invalidation may have been forgotten.
    */
   #stampOf(server: RemoteServer, key: string): number {
     const seen = this.found.copyOn(server)?.marker(key)
     if (!seen) return 0
-    // A tag's marker expires with its last entry, which may be the one being reloaded. That shouldn't block the write.
+    // A tag's metadata key expires after its last entry, which may be the one being reloaded. That's normal, so it
+    // shouldn't block the write.
     const hasExpired = seen.keptUntil <= server.deps.time.now() + UNCERTAINTY
     return hasExpired && this.space.isTagMarker(key) ? 0 : seen.stamp
   }

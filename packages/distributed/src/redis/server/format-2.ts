@@ -1,6 +1,6 @@
 /**
- * Implements record format 2 for a cache that holds no older formats. Invalidation relies only on tag and namespace
- * markers (`../format/marker.ts`).
+ * Implements the current record format (2) for a cache that has no legacy records. Invalidations are tracked in one
+ * metadata key per tag or namespace, called a *marker* (`../format/marker.ts`).
  */
 
 import type { StoredEntry } from '../../store/cache-store.js'
@@ -71,7 +71,8 @@ export class Format2 implements RecordFormat {
         if (values[i] !== null) this.watch.onFound()
         continue
       }
-      // If a marker has a backup copy (a spare), it's the next item in `keys`.
+      // A namespace's metadata key may have a backup (a spare) in case it's evicted. If so, the backup is next in
+      // `keys`.
       const hasSpare = i + 1 < keys.length && isSpare(keys[i + 1]!, this.root)
       markers.set(key, decodeMarker(values[i]!) ?? (hasSpare ? decodeMarker(values[i + 1]!) : null))
       if (hasSpare) i++
@@ -79,7 +80,10 @@ export class Format2 implements RecordFormat {
     return markers
   }
 
-  /** Treats a record in an older format as missing, because its invalidations are no longer tracked. */
+  /**
+   * Decodes a record. One in a legacy format (0 or 1) is treated as missing, because this class doesn't read the keys
+   * that would show whether it has been invalidated.
+   */
   decode(bytes: Uint8Array, key: string, server: string): StoredRecord {
     if (bytes[0] === FORMAT || !hasVersion(bytes)) return decodeRecord(bytes, key, server)
     const version = copyVersion(bytes, VERSION_AT)

@@ -17,31 +17,35 @@ import type { RemoteServer } from './remote-server.js'
 
 /** Makes a write conditional on there being no relevant invalidation since an earlier read. */
 export interface WriteFence {
-  /** When the read ended, ms since the epoch. */
+  /** When the read that the write is based on finished, in ms since the epoch. */
   readonly at: number
-  /** Whether the read has found a live value. */
+  /** Whether the read that the write is based on was a cache hit. */
   readonly followsValue: boolean
   /**
-   * Returns the conditions that the script must check on this server.
+   * Returns the conditions that the write script must check on this server to detect an invalidation since the read.
    *
-   * @param markers - the markers of one command; the first holds the sequence counter for invalidations of the others
+   * @param markers - the namespace and tag metadata keys to check; the first holds the counter that numbers
+   *   invalidations
    */
   on(server: RemoteServer, markers: MarkerGroup): StepFence
-  /** The newest invalidation of these markers that was known when the read ended. */
+  /**
+   * Given the metadata keys of tags or namespaces, returns their latest invalidation that was known at the time of the
+   * read.
+   */
   knownOf(keys: readonly string[]): Instant
   /**
-   * Whether the write is still valid, given the server's current markers. If so, later calls to `on` return conditions
-   * that accept those markers.
+   * Decides whether a write that the script rejected can be retried, given the server's current invalidation metadata.
+   * If so, `on` relaxes its conditions so that the same invalidations don't reject the write again.
    */
   allows(server: RemoteServer, markers: Markers): Promise<boolean>
 }
 
-/** A step of the `APPLY` script, plus the client-side state needed to send it. */
+/** One operation for the `APPLY` Lua script, plus the client-side state needed to send it. */
 export interface Write extends Step {
   readonly fence?: WriteFence | undefined
   /**
-   * True if another server has already stored this record. It must then replace an older record even if it has been
-   * invalidated.
+   * True if this write replicates a record that another server has already stored. It must replace the previous record
+   * even if the new one has been invalidated in the meantime.
    */
   readonly isCopy?: boolean | undefined
 }
@@ -51,8 +55,8 @@ export type WriteOutcome =
   /** The write was applied. `isImmortal` means that an invalidation affected records that have no TTL. */
   | { readonly kind: 'done'; readonly isImmortal?: boolean; readonly number?: number; readonly markers?: Markers }
   /**
-   * The key holds a newer record. For an invalidation, which is applied anyway, it means that a newer record uses the
-   * marker.
+   * The key already holds a newer record. If the write is an invalidation, it was applied, but the tag or namespace may
+   * have records with newer versions, which it didn't cover.
    */
   | { readonly kind: 'newer'; readonly version: Version }
   /**
@@ -62,7 +66,7 @@ export type WriteOutcome =
   | { readonly kind: 'older'; readonly version: Version; readonly writer?: number }
   /** The value was invalidated after the read that it's based on, so its `WriteFence` rejected it. */
   | { readonly kind: 'invalidated' }
-  /** There is no record to patch. */
+  /** The write only updates a record's header, but the server doesn't have that record. */
   | { readonly kind: 'missing' }
   /** Nothing was written, because the cache has switched to another record format. */
   | { readonly kind: 'format-changed' }
@@ -114,9 +118,9 @@ export interface RecordFormat {
   readonly invalidations: InvalidationFormat
   /** Whether `touch` can change the lifetime of this record in place. If not, the whole record is written again. */
   canPatch(record: StoredRecord): boolean
-  /** Returns the keys of the namespace markers that a value loaded now will depend on. */
+  /** Returns the keys that track `clear` calls for the entry's namespaces, which a value loaded now will depend on. */
   markersForLoad(space: KeySpace, key: string): readonly string[]
-  /** The keys that are read with every entry of a namespace. Returns the same array each time, if possible. */
+  /** Returns the metadata keys to fetch along with any entry in the namespace. Reuses the same array where possible. */
   keysToRead(space: KeySpace, key: string): readonly string[]
   tagKeysToRead(space: KeySpace, tags: readonly string[]): readonly string[]
   /** @param values - the values of `keys`, in order; any extra values at the end are ignored */
@@ -124,16 +128,18 @@ export interface RecordFormat {
   /** @throws CacheSerializationError if the bytes aren't a valid record for this key */
   decode(bytes: Uint8Array, key: string, server: string): StoredRecord
   /**
-   * Returns the keys of the markers whose random stamps a valid record must carry, in the order that the record stores
-   * them.
+   * Returns the metadata keys of the record's namespaces and tags, in the order in which the record stores their
+   * generation IDs (stamps). The record is valid only while all of those IDs match.
    */
   stampingKeys(space: KeySpace, key: string, record: StoredRecord): readonly string[]
-  /** Returns the keys of the markers that can invalidate the record. */
+  /** Returns the keys to check to find out whether one of the record's tags or namespaces has been invalidated. */
   rulingKeys(space: KeySpace, key: string, record: StoredRecord): readonly string[]
   encode(entry: StoredEntry, version: Version, place: RecordPlace): Uint8Array
   /**
-   * @param watched - extra tags that aren't stored with the entry, but whose invalidation rejects the write; only set
-   *   for loaded values
+   * Returns the namespace and tag metadata keys (markers) that a write must check for invalidations.
+   *
+   * @param watched - for a loaded value, tags to check without storing them with the entry, such as those of the
+   *   previous value
    */
   markersForWrite(space: KeySpace, key: string, tags: readonly string[], watched?: readonly string[]): MarkerGroup
   /** Like `markersForWrite`, for an existing record that's written again in the format it was read in. */

@@ -13,9 +13,12 @@ import { compareVersions, isWithinForcedLoads, isWithinRenewals } from '../forma
 import type { Fetched } from './commands/fetch.js'
 import type { RemoteServer } from './remote-server.js'
 
-/** One server's copy of a record, with the invalidation markers read from that server. */
+/** One server's response to a read: the record, and the invalidation metadata (markers) of its tags and namespaces. */
 export class Copy<Server extends RemoteServer = RemoteServer> implements MarkerSource {
-  /** Markers fetched in follow-up round trips, newest first. Each map is shared with other reads in the same tick. */
+  /**
+   * Metadata fetched in extra round trips, newest first, for example because the record had unexpected tags. Each map
+   * is shared with other reads in the same tick.
+   */
   #later: Markers[] | undefined
 
   /** @param record - `undefined` if the key is missing or holds another application's data */
@@ -44,14 +47,11 @@ export class RedisLookup implements Lookup {
   staleSince: number | undefined = undefined
   error: CacheSerializationError | undefined = undefined
   /**
-   * The key of the marker that invalidated or expired the record, or that's missing or doesn't match the record's
-   * stamp.
+   * The metadata key of the tag or namespace that made the record invalid or stale, either through an invalidation or
+   * because that key was lost.
    */
   by: string | undefined = undefined
-  /**
-   * True if the record is untrusted (`'unvouched'`) because the servers that hold it may have missed a change to the
-   * key.
-   */
+  /** True if the record is ignored because the only servers that hold it may have missed a later write or deletion. */
   isDoubted = false
   /** The tags that the caller passed to the read. */
   tags = NO_TAGS
@@ -63,11 +63,15 @@ export class RedisLookup implements Lookup {
   /** For loads: the sequence number of the last `deleteByPrefix` that matched the key, per server. */
   prefixDeleted: ReadonlyMap<RemoteServer, number> | undefined = undefined
 
-  /** True if this read started a forced load. `version` then marks the start of that load. */
+  /**
+   * True if this read started a load with `force: true`. Such a load begins by advancing the key's version, and
+   * `version` holds the result.
+   */
   isForced = false
   /**
-   * Why the servers rejected the write that starts a forced load, for example because they're out of memory. The load
-   * then can't be ordered relative to others, so its result must not be stored.
+   * A load with `force: true` begins by advancing the key's version, which orders it relative to other loads. If the
+   * servers rejected that write, for example for lack of memory, this is the error, and the loaded value must not be
+   * stored.
    */
   startError: unknown = undefined
 
@@ -101,8 +105,8 @@ export class RedisLookup implements Lookup {
     const { record } = this
     if (record === undefined || earlier.entry === undefined || !isWithinRenewals(this.version, earlier.version))
       return false
-    // Older clients don't mark TTL renewals in the version, so check the record too. Any other change that they make
-    // either replaces the payload, or expires the entry and removes its sliding TTL.
+    // With clients of older releases, the version alone can't distinguish a TTL renewal from other writes, so check the
+    // record too. Any other write either changes the payload, or expires the entry and removes its sliding TTL.
     return record.payloadSum === earlier.entry.payloadSum && (this.isLive || record.sliding !== undefined)
   }
 
@@ -112,8 +116,8 @@ export class RedisLookup implements Lookup {
   }
 
   /**
-   * True if the value is the same as in the earlier read, and only TTL renewals or forced loads have changed its
-   * version.
+   * True if the value is the same as in the earlier read. The version may have advanced, but only through TTL renewals
+   * or loads with `force: true`.
    */
   showsSameValueAs(earlier: RedisLookup): boolean {
     if (!this.isRenewalOf(earlier) && !isWithinForcedLoads(this.version, earlier.version)) return false

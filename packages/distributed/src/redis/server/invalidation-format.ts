@@ -1,6 +1,7 @@
 /**
- * The invalidation hooks of a `RecordFormat`. The store passes its format 2 marker writes through these methods, which
- * add whatever is needed for clients and records that use an older format.
+ * Hooks that let invalidations work across record formats. The current format (2) records an invalidation in the tag's
+ * or namespace's metadata key, its *marker*. The legacy format 1 uses separate timestamp keys, which these hooks also
+ * write while that format is in use.
  */
 
 import type { CacheConfigError } from '@mtaio/exceptions'
@@ -32,17 +33,25 @@ export interface InvalidationRequest {
 /** A failed invalidation that's queued for delivery to each server when it recovers. */
 export interface DeferredInvalidation {
   /**
-   * Describes which reads are blocked until the invalidation is delivered: those that fetch the marker, or all reads.
+   * Describes which reads must wait until the invalidation is delivered: those that fetch the tag's metadata key
+   * (`marker`), or all reads.
    */
   blockedReads(marker: () => string): { readonly marker: string } | { readonly concerns: () => boolean }
-  /** Returns a builder for the extra write that an older format needs after the marker update, if any. */
+  /**
+   * The legacy record format 1 keeps invalidation times in its own keys. If it's in use, returns a function that builds
+   * the write to that key, to be sent after the regular invalidation.
+   */
   writeAfterMarker(subject: Subject): (() => Step) | undefined
 }
 
 export interface InvalidationFormat {
-  /** How far an invalidation can put versions ahead of the shared time, ms. */
+  /** The furthest that an invalidation can push version timestamps ahead of the servers' time, in ms. */
   readonly maxLead: number
-  /** @param writeMarkers - updates the markers; receives a version if the format requires a specific one */
+  /**
+   * Invalidates tags or a namespace in every record format that's in use.
+   *
+   * @param writeMarkers - performs the invalidation in the current format, with a specific version if one is passed
+   */
   invalidate(
     request: InvalidationRequest,
     call: Call,
@@ -50,24 +59,32 @@ export interface InvalidationFormat {
   ): Promise<void>
   /** Stops in-flight loads from caching their results, as the first step of `deleteByPrefix`. */
   fenceLoads(space: KeySpace, call: Call, logPrefix: () => Promise<void>): Promise<void>
-  /** @param version - returns the version that the queued invalidation writes to its markers */
+  /**
+   * Prepares a failed invalidation for the retry queue.
+   *
+   * @param version - returns the cutoff: records with older versions are invalidated
+   */
   defer(space: KeySpace, version: () => Version): DeferredInvalidation
   /**
-   * Maps an older format's invalidation key to its tag or namespace. Returns `undefined` for a format 2 marker.
+   * If `rulingKey` holds an invalidation time in the legacy record format 1, returns the tag or namespace that it
+   * belongs to. Otherwise, returns `undefined`.
    *
-   * @param tags - the record's tags
+   * @param tags - the tags of the invalidated record
    */
   causeOf(rulingKey: string, space: KeySpace, tags: readonly string[]): Cause | undefined
   /**
-   * If `key` is an older format's invalidation key, returns the path of the namespace that near caches must drop when
-   * it changes.
+   * If `key` holds an invalidation time in the legacy record format 1, returns the path of its namespace. Near caches
+   * must drop that namespace's entries when the key changes.
    */
   pathInvalidatedBy(key: string): string | undefined
-  /** Why near caches cannot rely on the writers to publish their changes; `undefined` if they can. */
+  /**
+   * Resolves to an error if near caches can't rely on pub/sub, because legacy clients that don't publish their writes
+   * may be using the cache.
+   */
   publishingRefusal(bookkeeping: Bookkeeping, deadline: number): Promise<CacheConfigError | undefined>
 }
 
-/** Format 2 needs nothing besides its markers. */
+/** The hooks for a cache with no legacy records or clients, where invalidations need no extra work. */
 export const MARKERS_ONLY: InvalidationFormat = {
   maxLead: MAX_LEAD,
   invalidate: (_request, _call, writeMarkers) => writeMarkers(),

@@ -1,6 +1,6 @@
 /**
- * The I/O-free part of a `Layout`: where a record's invalidation markers are stored, and which keys can share a
- * command.
+ * The I/O-free part of a `Layout`. It determines which keys can share a command, and where *markers* are stored: the
+ * keys that record when each tag or namespace was last invalidated.
  */
 import type { CacheError } from '@mtaio/exceptions'
 import type { KeySpace } from '../format/keys.js'
@@ -13,33 +13,45 @@ export interface KeyLayout {
   readonly kind: 'single' | 'slotted'
   readonly maxWritesPerScript: number
   /**
-   * The remark that `explain` adds when a namespace marker is missing. Set only for layouts in which `clear` deletes
-   * markers.
+   * The remark that `explain` adds when a namespace's metadata key is missing. Set only for servers with hash slots,
+   * where `clear` works by deleting that key.
    */
   readonly deletedMarkerRemark: string | undefined
 
-  /** Returns the marker keys of an entry's namespaces, from the root down. They can share a command with `key`. */
+  /**
+   * Returns the metadata keys of an entry's namespace and its ancestors, root first. They can share a command with
+   * `key`.
+   */
   spaceMarkersOf(space: KeySpace, key: string): readonly string[]
   tagMarkersOf(space: KeySpace, tags: readonly string[]): readonly string[]
   /**
-   * Returns the invalidation markers involved in writing `key`.
+   * Returns the namespace and tag metadata keys that a write to `key` must check for invalidations.
    *
-   * @param watched - extra tags that aren't stored with the entry, but whose invalidation rejects the write
+   * @param watched - extra tags to check without storing them with the entry
    */
   markersOf(space: KeySpace, key: string, tags: readonly string[], watched: readonly string[]): MarkerGroup
   /**
-   * Returns the keys that are read with every entry, reusing the same array where possible.
+   * Returns the metadata keys to fetch along with any entry in the namespace, reusing the same array where possible.
    *
-   * @param watchedKey - a key that reveals clients of an older format; included only if the same command can read it
+   * @param watchedKey - a key whose existence shows that legacy clients use the cache; included only if the same
+   *   command can read it
    */
   keysToRead(space: KeySpace, key: string, watchedKey: string | undefined): readonly string[]
-  /** The marker whose `sequence` numbers the invalidations of `marker`. */
+  /**
+   * Servers number their invalidations. Given a tag's or namespace's metadata key, returns the key that holds the
+   * counter used for it.
+   */
   counterOf(group: MarkerGroup, marker: string): string
   /** Splits the keys into groups that can each be sent in one command. */
   groupsOf(keys: readonly string[]): readonly (readonly string[])[]
-  /** @param watchedKey - a key that reveals clients of an older format; checked only if the same script can read it */
+  /**
+   * Returns the write script's settings for this layout.
+   *
+   * @param watchedKey - a key whose existence shows that legacy clients use the cache; checked only if the script can
+   *   access it
+   */
   planRules(watchedKey: string | undefined): PlanRules
-  /** The step that deletes or expires the entries with a tag. */
+  /** Builds the script operation that deletes or expires all entries with a tag. */
   tagInvalidation(space: KeySpace, tag: string, isExpiry: boolean, version: Version): Step
   /** Whether a failure of this command reflects the health of the whole server, rather than one Redis Cluster shard. */
   speaksForServer(command: Command): boolean

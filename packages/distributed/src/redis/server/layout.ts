@@ -15,17 +15,21 @@ import type { RemoteServer } from './remote-server.js'
 export interface Layout extends KeyLayout {
   /** Sends the reads of one tick in as few commands as possible. */
   fetch(server: RemoteServer, format: RecordFormat, fetches: readonly Fetch[], deliver: Deliver): void
-  /** Returns which of a record's markers must be fetched in the read's second round trip. */
+  /**
+   * Given the tag and namespace metadata keys needed to validate a record, returns those that still have to be fetched
+   * in a second round trip.
+   */
   markersToComplete(copy: Copy, markers: readonly string[]): readonly string[]
   /**
-   * Returns the part of a response that's still usable after the second round trip, for markers, fails. Returns
-   * `undefined` if the whole read from this server must be treated as failed.
+   * Called when a record was read, but the follow-up read of its invalidation metadata failed. Returns the part of the
+   * response that's still usable, or `undefined` if the whole read from this server must be treated as failed.
    */
   afterFailedCompletion(fetched: Fetched, error: CacheError): Fetched | undefined
   /**
-   * Sends writes of format 2. Never rejects.
+   * Sends writes in the current record format (2). Never rejects.
    *
-   * @param watchedKey - if the script finds this key, nothing is done and each outcome is `'format-changed'`
+   * @param watchedKey - a key whose existence shows that legacy clients use the cache. If the script finds it, nothing
+   *   is written and each outcome is `'format-changed'`.
    */
   apply(server: RemoteServer, writes: readonly Write[], options: ApplyOptions, watchedKey?: string): Promise<Applied>
   /** Ensures that a `clear` during the upcoming load will be detected. Returns a promise if that requires a command. */
@@ -44,17 +48,21 @@ export interface Layout extends KeyLayout {
     version: Version,
   ): Promise<CacheError | undefined>
   /**
-   * Extends the scope of a pending namespace cleanup to include a key whose deletion was dropped from the retry queue.
+   * When a full retry queue drops a deletion, the stale entry has to be removed later by a scan. This returns the hash
+   * slots that the scan must clean, extended to cover `key`.
    *
    * @param key - `undefined` if any key may be affected
    */
   withLostKey(progress: ClearProgress | undefined, key: string | undefined): ClearProgress
   /**
-   * Deletes a namespace's markers on one server, which invalidates its entries there, including those in nested
-   * namespaces. Resolves to an error on failure.
+   * Invalidates all entries of a namespace and its nested namespaces on one server, by deleting the metadata keys that
+   * they depend on. Resolves to an error on failure.
    */
   forgetOn(server: RemoteServer, space: KeySpace, progress: ClearProgress): Promise<CacheError | undefined>
-  /** Calls `send` with each set of markers that the namespace has on a server. Resolves with the first error. */
+  /**
+   * Calls `send` with the namespace's metadata keys: once, or once per slot if the server uses hash slots. Resolves to
+   * the first error, if any.
+   */
   forEachMarkerSet(space: KeySpace, call: Call, send: SendToMarkers): Promise<CacheError | undefined>
   /**
    * Checks that the servers can serve reads, which a reply to TIME doesn't prove. Does nothing with hash slots, where a
@@ -65,7 +73,7 @@ export interface Layout extends KeyLayout {
   probe(cache: KeySpace, call: Call): Promise<void>
 }
 
-/** @param markers - the marker keys of a namespace and its ancestors, from the root down */
+/** @param markers - the invalidation metadata keys of a namespace and its ancestors, root first */
 export type SendToMarkers = (markers: readonly string[], call: Call) => Promise<CacheError | undefined>
 
 /** Lets a `clear` that takes many commands resume where it failed. */

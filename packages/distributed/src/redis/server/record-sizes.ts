@@ -1,8 +1,9 @@
 /**
  * Estimates the sizes of records on one server without reading them.
  *
- * STRLEN isn't in the documented ACL, and embedded servers don't support it, so this probes a few offsets with GETRANGE
- * instead. One script probes a whole page of keys, which costs the client far less than one command per key.
+ * STRLEN isn't among the ACL permissions that users are told to grant, and embedded servers don't support it, so this
+ * tests a few offsets with GETRANGE instead. One script tests a whole batch of keys, which costs the client far less
+ * than one command per key.
  */
 import { FIND_LONGER } from '../format/size-script.js'
 import { isTransient } from '../transport/errors.js'
@@ -16,7 +17,7 @@ import type { Answer, RemoteServer } from './remote-server.js'
 const LIMITS = [4, 16, 64, 256, 1024].map((kibibytes) => kibibytes * 1024)
 
 export class RecordSizes {
-  /** False once the server has refused the script over the present connection. */
+  /** False once the server has rejected the `FIND_LONGER` script. Reset on each new connection. */
   canUseScript = true
 
   constructor(private readonly server: RemoteServer) {}
@@ -58,7 +59,10 @@ export class RecordSizes {
     return answers?.map(({ reply }) => reply instanceof Uint8Array && reply.length > 0)
   }
 
-  /** Returns `undefined` as soon as the server is found to hang. */
+  /**
+   * Sends the commands and resolves to their results, or to `undefined` as soon as the server is marked down for not
+   * responding.
+   */
   async #send(commands: readonly Command[], deadline: number): Promise<Answer[] | undefined> {
     const { server } = this
     const answers = await server.untilDown((onSlow) =>

@@ -38,8 +38,8 @@ export interface ServerDependencies {
   /** Returns a number in [0, 1). */
   readonly random: () => number
   /**
-   * Set by the `mtaio` command, which assumes that every server holds every key, and may know the servers by other
-   * names than the application does. Such a client must not discard entries, or tell other clients to.
+   * True for the `mtaio` CLI. It doesn't know how the application distributes keys or names its servers, so it must not
+   * discard entries that seem outdated, or tell other clients to.
    */
   readonly isVisitor?: boolean | undefined
   /** How long a server can be unresponsive before it's marked down, in ms. @defaultValue 400 */
@@ -51,8 +51,8 @@ export interface ServerDependencies {
 }
 
 /**
- * A command is slow, and another server may be asked, after 4 times the server's 95th percentile of latency, but at
- * least 50 ms. While the latency is unknown, the limit is 300 ms.
+ * When a command is considered slow, so that another server may be tried: after 4 times the server's p95 latency, but
+ * at least 50 ms. While the latency is unknown, the threshold is 300 ms.
  */
 const SLOW = { least: 50, unknown: 300, times: 4 }
 /** A server counts as down after 3 slow or failed commands without an answer in between. */
@@ -68,7 +68,7 @@ export type { Answer }
 
 export class RemoteServer {
   isUp = true
-  /** A hash of the server's run id; 0 if that is not known or not needed. */
+  /** A hash of the `run_id` from INFO, used to detect restarts. It's 0 if unknown or not needed. */
   run = 0
   /**
    * Whether large records may be sent to a temporary key and then renamed. See `LARGE_RECORD` in `commands/apply.ts`.
@@ -176,7 +176,10 @@ export class RemoteServer {
     })
   }
 
-  /** Sends a command and observes its outcome. `onSlow` is called a second time if the server is found to be down. */
+  /**
+   * Sends a command, and updates the server's health and latency from the outcome. `onSlow` is called when the response
+   * is late, and again if the server is then marked down.
+   */
   send(command: Command, options: SendOptions, handler: ReplyHandler): void {
     const { clock, transport } = this.deps
     const sentAt = clock.now()
@@ -191,12 +194,13 @@ export class RemoteServer {
       slowAt: sentAt + this.slowAfter(),
       onReply: (reply) => {
         const answeredAt = clock.now()
-        // If the reply is malformed, the handler throws and the transport calls `onError`, so `ended` must come after
-        // this call.
+        // Call the handler first. If it throws on a malformed reply, the transport calls `onError`, and `ended` would
+        // otherwise run twice.
         handler.onReply(reply)
         ended()
         this.#idle.answered(command)
-        // A server that is loading its data, or a replica that has lost its primary, answers TIME and INFO and nothing else.
+        // Replies to TIME and INFO don't prove that the server is usable. It responds to them even while loading its
+        // data, or as a replica that has lost its primary.
         this.#answered(answeredAt, answeredAt - sentAt, command[0] !== 'TIME' && command[0] !== 'INFO')
       },
       onError: (error, mayHaveRun) => {
@@ -221,7 +225,7 @@ export class RemoteServer {
     this.#probes.close()
   }
 
-  /** How long an answer may take before it counts as late, ms. */
+  /** Returns how long a response can take before it's considered slow, in ms. */
   slowAfter(): number {
     const usual = this.latency.quantile(0.95)
     return usual === undefined ? SLOW.unknown : Math.max(SLOW.least, usual * SLOW.times)
@@ -300,8 +304,8 @@ export class RemoteServer {
       this.isUp = false
       this.missedWrites.failure = undefined
       this.downSince = this.deps.clock.now()
-      // Reset the ping backoff only if the server stayed up for a while, so that one that responds to nothing but pings
-      // is pinged less and less often.
+      // Reset the ping backoff only if the server stayed up for a while. A server that responds to pings but fails
+      // other commands keeps flapping, and should be pinged less and less often.
       if (this.downSince - this.#upSince > PROBES.cap) this.#probes.reset()
       this.deps.onDown(this.id, cause)
       for (const handler of this.#late.keys()) handler.onSlow?.()

@@ -1,7 +1,7 @@
 /**
- * One server that holds records. `Replica` batches the reads and writes for it, and refuses a read while the server's
- * data may be outdated: until the restart check has ended, and until the server has received the *missed writes* that
- * concern the read. Those are the changes that this client has queued for the server (hinted handoff).
+ * One server that holds records. `Replica` batches its reads and writes, and rejects reads that could return stale
+ * data. That's the case until a new connection has been checked for a server restart, and while this client's retry
+ * queue (`missedWrites`) holds a write that affects the read.
  */
 
 import type { CacheError } from '@mtaio/exceptions'
@@ -90,17 +90,18 @@ export class Replica extends RemoteServer {
   }
 
   /**
-   * Returns an error if a queued write affects the read's key or markers, and triggers delivery of the queue. Returns
-   * `undefined` if the read can be sent.
+   * Returns an error if the read could return stale data because a write that affects it is still in the retry queue,
+   * and triggers delivery of the queue. Returns `undefined` if the read can be sent.
    *
-   * @param more - additional marker keys that the read fetches
+   * @param markers - the namespace metadata keys that the read fetches
+   * @param more - any other metadata keys that it fetches, such as those of tags
    */
   refusalOf(key: string | undefined, markers: readonly string[], more = NO_TAGS): CacheError | undefined {
     const { missedWrites } = this
     if (missedWrites.size === 0) return undefined
     if (!missedWrites.concern(key, markers) && !missedWrites.concern(undefined, more)) return undefined
-    // If the server has refused the missed writes, pings detect its recovery. A read then resends the writes only if
-    // the pings have backed off (`isLeftAlone`).
+    // If the server rejected the last delivery, don't retry on every read, because each background ping already
+    // triggers a retry. The exception is when those pings have become infrequent (`isLeftAlone`).
     const { isRefused } = missedWrites
     if (isRefused ? this.isLeftAlone : this.isUp || !this.hasCopies) missedWrites.deliver()
     if (isRefused) this.probeSoon()
@@ -159,7 +160,7 @@ export class Replica extends RemoteServer {
     if (!this.isUp || (await this.store(make)) !== undefined) this.queue(make)
   }
 
-  /** Adds a write that holds no value to the missed writes, which are delivered once the server can take them. */
+  /** Adds a deletion or other write without a value to the retry queue, which is delivered once the server recovers. */
   queue(make: () => Write, onArrived?: () => void): void {
     const { key, envelope, expected } = make()
     this.missedWrites.add({
@@ -180,8 +181,8 @@ export class Replica extends RemoteServer {
     return this.timeCheck.join().measured.then(async (error) => {
       // Only transient errors postpone delivery. If TIME is forbidden, fall back to this machine's wall clock.
       if (error !== undefined && isTransient(error)) return error
-      // Wait for format detection. Until then, an invalidation also writes a format 1 key, which a server rejects when
-      // it's out of memory.
+      // Wait until the cache's record format is known. Before that, an invalidation also writes a key for the legacy
+      // format just in case, and that write would fail on a server that's out of memory.
       await this.deps.formats.whenChecked?.(this)
       return undefined
     })
@@ -196,8 +197,8 @@ export class Replica extends RemoteServer {
     this.canMove = true
     this.recordSizes.canUseScript = true
     this.restartCheck.begin()
-    // A server that's marked down may accept connections without responding, so its delivery starts with its first
-    // response instead.
+    // A server that's marked down may accept connections without responding, so its queued writes are held until it
+    // responds to a command.
     if (this.isUp) this.missedWrites.deliver()
   }
 

@@ -2,9 +2,9 @@
  * Checks on each new connection whether the server has restarted. A server that has loaded a snapshot may hold values
  * that have since been deleted or replaced.
  *
- * The cache's root marker stores the server's *run*: a hash of the `run_id` in INFO. If the run has changed, the check
- * deletes the marker, which invalidates all of the cache's records on that server. Reads then go to the other replicas
- * and copy valid records back. Any client can detect the restart, even one that starts long afterward.
+ * The root namespace's metadata key (its *marker*) stores a hash of the `run_id` from INFO. If the ID has changed, the
+ * check deletes that key, which invalidates all of the cache's records on that server. Reads then go to the other
+ * replicas and copy valid records back. Any client can detect the restart, even one that starts long afterward.
  *
  * The first client to connect after a restart also requests a resync (`../replicas/notes/refill.ts`), whether or not
  * the server is empty. That's a scan that copies the server's entries back from the other replicas.
@@ -34,15 +34,15 @@ type CheckedServer = { readonly hasCopies: boolean; readonly layout: Layout } & 
  * The evidence that a server has restarted.
  *
  * - `'another run'`: the server's `run_id` differs from the one last seen.
- * - `'blank'`: the server lacks the format key that clients write or, if INFO has no `run_id`, a script that they
- *   cache. This also happens with a new cache, and after `SCRIPT FLUSH` on a server without a `run_id`.
+ * - `'blank'`: something that earlier clients would have left on the server is missing: the key that names the record
+ *   format or, if INFO has no `run_id`, a cached script. A new cache or `SCRIPT FLUSH` can cause this too.
  */
 export type RestartSign = 'another run' | 'blank'
 
 /** The state that earlier clients stored on a server, used to detect a restart. */
 interface Traces {
   readonly error?: CacheError | undefined
-  /** The hashed `run_id` stored in the cache's root marker, or 0 if there's none. */
+  /** The hash of the server's `run_id` that's saved in the cache's root metadata key, or 0 if there's none. */
   readonly run: number
   readonly isBlank: boolean
 }
@@ -53,7 +53,8 @@ export class RestartCheck {
   /** Whether the latest connection was checked. */
   isDone: boolean
   /**
-   * Called before the check erases the evidence of a restart. Resolves to an error if a resync couldn't be requested.
+   * Requests a resync of the restarted server, and resolves to an error on failure. It's called before the check
+   * deletes the saved `run_id`, after which other clients may no longer detect the restart.
    */
   onRestart: ((sign: RestartSign) => Promise<CacheError | undefined>) | undefined
   /**
@@ -76,8 +77,9 @@ export class RestartCheck {
   }
 
   /**
-   * Wraps `deliver` for reads that are sent now. The wrapper turns their replies into errors unless the connection was
-   * already checked, and is still the latest one.
+   * Wraps the callback for reads that are about to be sent. A restarted server may return stale data, so the wrapper
+   * turns replies into errors if the restart check is still pending now, or if the client reconnects before they
+   * arrive.
    */
   gate(deliver: Deliver): Deliver {
     const checked = this.isDone ? this.connection : -1
@@ -138,8 +140,8 @@ export class RestartCheck {
       return isExempt ? undefined : this.#checkScriptCache(markers[0]!, options)
     }
     server.run = run
-    // A visitor (the `mtaio` command) deletes no marker, because the application may keep only one copy of each entry.
-    // If the application keeps more, its own clients make the check.
+    // The `mtaio` CLI must not discard the server's entries, because it can't tell whether they're replicated
+    // elsewhere. If they are, the application's own clients handle the restart.
     if (server.deps.isVisitor) return undefined
     const group = { spaces: markers, tags: NO_TAGS, watched: NO_TAGS }
     const write = markerStep(Action.checkRun, unusedKeyBeside(markers[0]!), NO_VERSION, group)
@@ -147,8 +149,11 @@ export class RestartCheck {
   }
 
   /**
-   * Reads the cache's marker and format key. The check of the record format waits for the same `timeCheck` answer, so
-   * both checks read in one batch, before the format check writes its key.
+   * Reads the saved `run_id` hash, and checks for the key that names the record format, whose absence suggests a
+   * restart.
+   *
+   * This client's format detection creates that key, so it must be read first. Waiting for the same TIME reply as
+   * format detection puts both reads in one batch, ahead of that write.
    */
   async #readTraces(markerKey: string): Promise<Traces> {
     const { server } = this
@@ -172,8 +177,9 @@ export class RestartCheck {
   }
 
   /**
-   * Detects a restart without INFO, which some servers forbid, and deletes the marker. A server forgets its scripts
-   * when it restarts, so a missing script is the sign. `SCRIPT FLUSH` therefore counts as a restart, too.
+   * Detects a restart on a server that doesn't report its `run_id`, and invalidates the cache's entries there by
+   * deleting their root metadata key (`marker`). A restart empties the script cache, so a missing script is taken as
+   * evidence. `SCRIPT FLUSH` therefore counts as a restart too.
    */
   async #checkScriptCache(marker: string, options: SendOptions): Promise<CacheError | undefined> {
     const name = createHash('sha1').update(marker).digest('hex')
@@ -194,7 +200,8 @@ export class RestartCheck {
  * @param before - the hash that this client last saw, or 0 if unknown
  */
 function restartSignOf(traces: Traces, run: number, before: number): RestartSign | undefined {
-  // Prefer the marker's run ID. It's only current if some client has already completed the restart check.
+  // Prefer the ID saved on the server to the one that this client remembers. If the saved ID is current, another client
+  // has already handled the restart.
   const last = traces.run || before
   if (run !== 0 && last !== 0) return last === run ? undefined : 'another run'
   return traces.isBlank ? 'blank' : undefined

@@ -19,8 +19,8 @@ export function isLuaRefusal(error: CacheError | undefined): boolean {
 
 export class ScriptRunner {
   /**
-   * The newest release of mtaio that the server may be running, as an index into a script's `released`. It is
-   * `undefined` until the server has needed an earlier digest.
+   * For an embedded server from an older mtaio release, the index in `script.released` of the digests to use. It's
+   * `undefined` until a script has had to fall back to an older digest.
    */
   #release: number | undefined
 
@@ -58,8 +58,8 @@ export class ScriptRunner {
   }
 
   /**
-   * Returns the digest to try first: the current one, or that of the server's release once it has needed a fallback.
-   * This avoids a failed attempt, during which later commands would overtake the script.
+   * Returns the digest to try first: the current one, or an older one for an embedded server known to be from an older
+   * release. A wrong guess needs a retry, which would let later commands run before the script.
    */
   #likeliestDigestOf(script: Script | VersionedScript): string {
     if (this.#release === undefined || !('released' in script)) return script.sha1

@@ -21,8 +21,8 @@ export class RedisFeed implements ChangeFeed, SubscriptionEvents {
   async verify(isRoutine = false): Promise<Error | undefined> {
     const { replicas } = this
     const servers = replicas.all
-    // Refresh the notes that say which servers have missed changes. Ordinary calls do this, but a near cache that only
-    // has hits never makes one.
+    // Poll for other clients' reports that a server has missed writes. Calls to the store normally trigger this poll,
+    // but there are none while the near cache serves every read.
     if (replicas.readiness.isReady) replicas.notes.refresh()
     const before = this.#subscriptions
     this.#subscriptions = new Map(

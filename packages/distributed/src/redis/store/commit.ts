@@ -26,7 +26,7 @@ import { MAX_RENEWALS_PASSED } from './derived-writes.js'
 import { spreadDecided, writeOf } from './new-record.js'
 import { readEntry } from './reads.js'
 
-/** A step of the commit, and the name of the entry that it is for. */
+/** One of a commit's writes or version checks, with the name of its entry. */
 type NamedWrite = Write & { readonly name: string }
 
 interface Transaction {
@@ -43,8 +43,8 @@ const MAX_WRITES = 1024
 const MAX_VERSION_ATTEMPTS = 5
 
 /**
- * Commits a transaction. A TTL renewal or the start of a forced load changes a key's version but not its value, so in
- * those cases the commit is retried against the new version.
+ * Commits a transaction. Renewing a TTL or starting a load with `force: true` changes a key's version but not its
+ * value. That isn't a real conflict, so the commit is retried against the new version.
  *
  * @returns `undefined` if the transaction was applied, and otherwise the keys that have changed
  */
@@ -100,13 +100,13 @@ async function tryCommit(
   const run = async (deciders: readonly Replica[]): Promise<{ changed: readonly string[] | undefined }> => {
     for (let attempt = 1; ; attempt++) {
       const version = replicas.time.nextVersion()
-      // For keys that are also written, leave the version check to the write, which recognizes its own record if the
-      // commit is sent twice.
+      // For a key that's both read and written, only the write checks the version. If the commit is sent twice, the
+      // write recognizes its own record, whereas a separate check would report it as a conflict.
       const checks = [...reads].map((read) => checkOf(read, writes.has(read[0])))
       const stores = [...writes].map(([name, entry = DELETION]): NamedWrite => {
         const expected = versions.get(name)
-        // A TTL-only change gets a renewal version, which doesn't block in-flight loads. That only works on the first
-        // attempt, because retries need a newer version.
+        // If only the TTL changes, use a version just above the one that was read, so that in-flight loads can still
+        // cache their results. A retry means that a version was too old, so retries use a fresh one.
         const isRenewal = attempt === 1 && expected !== undefined && touched?.has(name)
         const own = isRenewal ? successorOf(expected, replicas.deps.random(), 'renewal') : version
         return { ...writeOf(replicas, space, space.keyOf(name), entry, own, { expected }), name }
@@ -136,8 +136,8 @@ async function tryCommit(
 }
 
 /**
- * Reads the keys that the transaction writes without reading. The replica that runs the commit may have missed newer
- * records, and the commit's version must exceed theirs.
+ * Fetches the current versions of keys that the transaction writes but never read, so that the commit gets a higher
+ * version. The replica that runs the commit can't ensure this by itself, because it may have missed newer writes.
  */
 async function observeUnread(
   context: RedisContext,

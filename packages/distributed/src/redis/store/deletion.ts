@@ -58,8 +58,8 @@ export async function removeEntry(
 }
 
 /**
- * Cleans up after a rejected write. It skips the tombstone if the read finds no sign of a value, so that a server
- * that's out of memory doesn't keep growing.
+ * Deletes a key's previous value after a write to it was rejected. If the key has no value, no tombstone is written, so
+ * that a server that's out of memory doesn't keep growing.
  */
 export function removeIfPresent(context: RedisContext, space: KeySpace, name: string, call: Call): Promise<boolean> {
   return removeEntry(context, space, name, call, (found) => {
@@ -83,8 +83,8 @@ async function isGone(context: RedisContext, space: KeySpace, name: string, call
 }
 
 /**
- * Returns how many ms to reserve for writing the tombstone. The preceding read gets all the rest, so that it survives
- * almost any stall that fits within the call's timeout.
+ * Returns how many ms of a deletion's timeout to reserve for writing the tombstone. The read that comes first gets all
+ * the rest, so that it can wait out a server stall for as long as possible.
  */
 function timeForWrite(replicas: ReplicaSet, { deadline }: Call): number {
   const left = deadline - replicas.deps.clock.now()
@@ -102,8 +102,8 @@ function ignore(): undefined {}
 let noTimeError: CacheTimeoutError | undefined
 
 /**
- * Queues the cleanup deletion for a rejected write whose deadline has passed, and rejects. Sending it now would only
- * add to the overload that caused the delay.
+ * Queues the deletion of a key's previous value after a failed write, and rejects with a timeout. Used when the
+ * deadline has already passed, since sending the deletion now would add to the overload that caused the delay.
  */
 export function deferRemoval(replicas: ReplicaSet, space: KeySpace, name: string): Promise<never> {
   noTimeError ??= new CacheTimeoutError('the deletion timed out before it could be sent, and was queued for retry')

@@ -35,8 +35,9 @@ export async function replace(
 ): Promise<boolean> {
   if (found.startError !== undefined) throw found.startError
   const key = space.keyOf(name)
-  // A value derived from the previous one must not overwrite later writes or survive the previous value's invalidation.
-  // Only `expire` derives an entry from a stale value, and its result is stale too.
+  // An entry computed from the previous value (a *derived* entry) must not overwrite later writes or survive that
+  // value's invalidation. If the previous value is stale, the only such operation is `expire`, which is recognized by
+  // its new entry having already expired.
   const isDerived =
     entry !== undefined && found.entry !== undefined && (found.isLive || entry.expiresAt <= replicas.time.now())
   const after = successorOf(
@@ -45,9 +46,10 @@ export async function replace(
     'change',
   )
   replicas.time.observe(after)
-  // If two clients increment a counter and derive the same version, their records can be identical, and both would
-  // think they had succeeded. An untagged counter therefore gets a version unique to this client, as in `INCREMENT`. A
-  // tagged counter keeps the derived version, so that it stays older than later invalidations.
+  // Two clients that increment a counter concurrently could compute the same sum and the same `after` version. Each
+  // would mistake the other's record for its own, and an increment would be lost. An untagged counter therefore gets a
+  // fresh version that's unique to this client. A tagged counter keeps `after`, so that it stays older than later tag
+  // invalidations.
   const isSum = isDerived && entry.codec === NUMBER_CODEC && !entry.seal && entry.expiresAt > replicas.time.now()
   const version = isDerived && !(isSum && entry.tags.length === 0) ? after : replicas.time.nextVersion()
   const flags = isSum && version === after ? Flag.ONCE : undefined
@@ -98,7 +100,8 @@ export async function touch(
     call,
   )
   if (kind !== 'stored' || !isPartial) return kind === 'stored'
-  // A replica lacks the record to patch, so read repair copies the whole record from another replica.
+  // Only the new header was sent, and some replica lacks the record that it belongs to. Trigger read repair to copy the
+  // whole record there.
   return compareVersions((await compareCopies(replicas, space, name, call)).version, version) === 0
 }
 
@@ -106,7 +109,10 @@ interface Rewrite {
   /** The entry to store. Its payload and tags must match those of the entry that was read. */
   readonly entry: StoredEntry
   readonly version: Version
-  /** The invalidation markers to check, and whose TTLs to extend, when the record is patched in place. */
+  /**
+   * The tag and namespace metadata keys to check for invalidations and keep alive, if only the record's header is
+   * replaced.
+   */
   readonly markers: MarkerGroup
   /** Whether the first replica decides the order of concurrent writes. See `WriteRequest`. */
   readonly isOrdered?: boolean
@@ -136,8 +142,8 @@ export function rewrite(
 }
 
 /**
- * Returns the newest version that a read saw for a key and its invalidation markers. A write whose version is derived
- * from it with `successorOf` loses to any later change.
+ * Returns the newest version that a read saw, among the key's record and the invalidations of its tags and namespaces.
+ * A write with a version just above this one supersedes all of those, but loses to any later write or invalidation.
  */
 export function newestSeen(
   replicas: ReplicaSet,

@@ -1,11 +1,11 @@
 /**
- * Chooses the version for a failed deletion or invalidation that's retried later. The retry must remove everything
- * stored before the failure, and should keep what other clients have stored since.
+ * Chooses the version for a failed deletion or invalidation (a *change*) that's retried later. The retry must remove
+ * everything stored before the failure, and should keep what other clients have stored since.
  *
- * Versions alone can't distinguish the two, because after a `clear`, a client's versions run up to `maxLead` ms ahead.
- * The change is therefore first sent with the time of the failure. If the server has a newer record within that window,
- * the change is resent with a higher version, stopping short only of a version that's known to have been generated
- * after the failure.
+ * The time of the failure isn't always a sufficient cutoff, because after a `clear`, clients timestamp their writes up
+ * to `maxLead` ms in the future. The retry tries that time first. If the server reports a newer record, the retry is
+ * resent with a cutoff up to `maxLead` ms later. The cutoff stays below that record if it was provably written after
+ * the failure.
  */
 import type { CacheError } from '@mtaio/exceptions'
 import { compareVersions, isOfItsTime, MAX_COUNTER, makeVersion, timeOf, type Version } from '../format/version.js'
@@ -16,8 +16,8 @@ import type { Failure, Write, WriteOutcome } from '../server/format.js'
 import type { Replica } from '../server/replica.js'
 
 /**
- * A change is resent if the record format switches or a newer version turns up. Neither keeps happening, so a few
- * attempts are enough.
+ * A deletion or invalidation is resent if the record format switches or the server reports a newer version. Neither
+ * keeps happening, so a few attempts are enough.
  */
 const MAX_ATTEMPTS = 5
 
@@ -32,12 +32,15 @@ export class FailedChange {
    */
   readonly #lead: number
   /**
-   * The version of this client's newest failed write. That write may still be in flight, so no server can report it as
-   * a conflict yet.
+   * The version of this client's newest failed write. That write may still reach a server late, so the retry must cover
+   * it even though no server reports it yet.
    */
   readonly #inFlight: Version | undefined
 
-  /** @param failedAt - for a multi-step change, pass its start time so that the retry doesn't undo later calls */
+  /**
+   * @param failedAt - the cutoff time. For a long operation such as `deleteByPrefix`, pass its start time, so that the
+   *   retry keeps entries written while it ran.
+   */
   constructor(
     private readonly replicas: ReplicaSet,
     failedAt = replicas.time.clock.now(),
@@ -45,18 +48,18 @@ export class FailedChange {
     this.#failedAt = failedAt
     this.#inFlight = replicas.newestFailedWrite
     this.#lead = replicas.formats.current.invalidations.maxLead
-    // The extra millisecond makes the limit newer than any version within the lead, whatever that version's counter.
+    // Add 1 ms to also exceed versions that are exactly `#lead` ms ahead and have a higher tie-breaking counter.
     this.limit = versionOfFailure(replicas.time, this.#lead + 1)
   }
 
   async sendTo(replica: Replica, make: (version: Version) => Write): Promise<WriteOutcome | Failure> {
     const { time, random } = this.replicas.deps
     const failedAt = Math.floor(time.timeAt(this.#failedAt))
-    // Use a random writer ID. With the same ID, the server would treat the write as a duplicate and wouldn't report a
-    // newer version.
+    // Put a random client ID in the version, so that it differs on each delivery attempt. The server would ignore a
+    // repeated version as a duplicate, without reporting newer records.
     let version = makeVersion(failedAt, 0, Math.floor(random() * 2 ** 32))
-    // After an earlier failure, this client's versions run ahead of the clock. Use the upper limit so that a delayed
-    // write can't override this change.
+    // One of this client's failed writes has a timestamp after the cutoff, and may still reach the server. Use the
+    // highest allowed version, so that the late write can't undo this deletion or invalidation.
     if (this.#inFlight !== undefined && timeOf(this.#inFlight) > failedAt) version = this.limit()
     for (let attempt = 1; ; attempt++) {
       const outcome = await replica.apply(make(version))
@@ -78,12 +81,12 @@ export class FailedChange {
   /**
    * Returns the version to retry with after the server has reported a newer one.
    *
-   * @param newer - the version of the key's record or, for a tag, of its newest record, which says nothing about the
-   *   tag's other records
+   * @param newer - the version of the key's record or, for a tag, of its newest record. Even if that record was written
+   *   after the failure, the tag's other records may still need invalidating.
    */
   #versionAgainst(newer: Version, failedAt: number): Version {
-    // If this client hadn't reached a server before the failure, it may since have detected an older record format with
-    // a larger `maxLead`.
+    // Read `maxLead` again, because the record format may have been unknown at the time of the failure. The legacy
+    // format lets timestamps run further into the future, which requires a later cutoff.
     const { maxLead } = this.replicas.formats.current.invalidations
     const limit =
       maxLead > this.#lead ? makeVersion(failedAt + maxLead + 1, 1, this.replicas.time.writer) : this.limit()

@@ -1,4 +1,4 @@
-/** Stores loaded values, unless their key has changed since the read before the load. */
+/** Caches a loader's result (a *fill*), unless the key changed while the loader was running. */
 
 import type { FillResult, ReadOptions, StoredEntry } from '../../store/cache-store.js'
 import { outcomeOf } from '../../store/outcome.js'
@@ -25,10 +25,10 @@ import { readEntry } from './reads.js'
 import { mayHaveMissedWrite } from './slow-loads.js'
 
 /**
- * Stores a loaded value, unless the key has changed since the read `found`.
+ * Stores a loaded value, unless the key has changed since `found`, the read that preceded the load.
  *
- * @param isOriginal - true in an `originals` namespace, where a server that's out of memory keeps the previous value
- *   even after a forced load
+ * @param isOriginal - true in a namespace for data that can't be reloaded. If the server is out of memory, it then
+ *   keeps the previous value even with `force: true`.
  */
 export async function fill(
   context: RedisContext,
@@ -42,13 +42,13 @@ export async function fill(
   const { replicas, slowLoads } = context
   if (found.startError !== undefined) throw found.startError
   if (replicas.time.isInDoubt) await replicas.readiness.wait(call)
-  // The result to return if a concurrent change can't be ruled out. A forced load needs `'invalidated'`, which makes it
-  // remove the previous value. With `'changed'`, it would assume that value is already gone.
+  // The result to return if a concurrent write can't be ruled out. With `force: true`, the previous value must not
+  // remain, and `'invalidated'` makes the caller delete it. `'changed'` would imply that it's already been replaced.
   const inDoubt = found.isForced ? 'invalidated' : 'changed'
   if (replicas.time.wasSuspendedSince(found.at)) return 'invalidated'
   const now = replicas.time.now()
-  // After `INVALIDATION_TTL`, servers may have forgotten deletions made since the read. After a format switch,
-  // deletions are recorded in keys that the read didn't fetch.
+  // A deletion during the load could go undetected in two cases: the load took longer than servers remember deletions
+  // (`INVALIDATION_TTL`), or the cache switched to a record format that tracks them in other keys.
   if (now - found.at >= INVALIDATION_TTL || replicas.formats.hasChangedSince(found.at)) return inDoubt
   if (mayHaveMissedWrite(found, now) && !(await slowLoads.check({ space, name, found }, call))) return inDoubt
 
@@ -59,8 +59,8 @@ export async function fill(
   let base = seen
   if (found.isForced) base = newest(seen, afterUnseenValues(replicas, name, found.at))!
   else if (!found.isLive) base = newest(seen, afterMissedChanges(replicas, found.at))!
-  // Only a forced load makes the previous value obsolete. If a server is out of memory and rejects an ordinary load, it
-  // keeps serving that value.
+  // If a server has no memory for the loaded value, `KEEPS_OLDER` makes it keep the previous one. With `force: true`,
+  // the caller has declared that value obsolete, so it's deleted unless it can't be reloaded.
   const flags = found.isForced && !isOriginal ? undefined : Flag.KEEPS_OLDER
   const writeFor = (version: Version, expected: Version): Write =>
     writeOf(replicas, space, key, entry, version, { expected, fence, flags }, watched)
@@ -75,10 +75,11 @@ export async function fill(
     )
     if (kind !== 'changed') return kind
 
-    // Flush the rollbacks, so that replicas that accepted the value drop it before they're read again.
+    // The write hit a conflict, but some replicas may have accepted it. `replicate` has batched removals for those, so
+    // send them before the key is read again.
     for (const replica of replicas.all) replica.flushWrites()
     if (!found.isForced && (found.entry === undefined || passed === MAX_RENEWALS_PASSED)) {
-      // A replica that was not read may have something newer.
+      // The conflict may come from a replica with a newer record than the one that was read, so start a read repair.
       if (replicas.deps.quorums.copies > 1) compareInBackground(replicas, space, name)
       return kind
     }
@@ -87,8 +88,8 @@ export async function fill(
       if (!found.isForced) return kind
       const load = { space, name, found }
       const result = await storeAmongForcedLoads(replicas, load, { after: seen, make: writeFor }, later, call)
-      // Earlier forced loads are now waiting for this one's result, so remove the previous value here. If the caller
-      // did it, the removal could be queued behind one of those loads.
+      // Earlier `force: true` loads of this key may be waiting for this one to replace the previous value, so delete it
+      // here. If that were left to the caller, the deletion could be queued behind a load that's waiting for it.
       if (result === 'invalidated') await removeAmongForcedLoads(replicas, load, call)
       return result
     }
@@ -97,8 +98,8 @@ export async function fill(
 }
 
 /**
- * Starts a forced load by reading the key and giving it a new version. Loads that started earlier expect an older
- * version, so their results will be rejected. Earlier forced loads are the exception: see `overlapping-loads.ts`.
+ * Starts a load with `force: true` by reading the key and giving it a new version. Loads already in flight expect the
+ * old version, so their results will be rejected, unless they're forced too (see `overlapping-loads.ts`).
  */
 export async function readForForcedLoad(
   context: RedisContext,
@@ -139,12 +140,14 @@ function supersede(
 ): Promise<WriteResult> {
   const { entry, state, version: expected } = found
   const version = successorOf(expected, replicas.deps.random(), 'forced-load')
-  // The new version keeps the record's timestamp, marker stamps, and TTL, so invalidations apply to it as before.
+  // Rewrite the entry with only a slightly higher version. Its timestamp and TTL stay the same, so it expires and is
+  // invalidated exactly as before.
   if (entry !== undefined)
     return rewrite(replicas, space, name, found, { entry, version, markers: NO_MARKERS, isOrdered: true }, call)
   const key = space.keyOf(name)
   const tombstoneOf = state === 'deleted' ? deletionOf : gapOf
-  // `KEEPS_OLDER` lets a server that's out of memory reject the tombstone, so that it doesn't grow with every load.
+  // Tombstones are normally stored even on a server that's out of memory. `KEEPS_OLDER` turns that off, so that such a
+  // server doesn't gain a key with every load.
   const make = (): Write => ({ ...tombstoneOf(replicas, key, version, expected), flags: Flag.KEEPS_OLDER })
   return replicate(replicas, { kind: 'change', space, name, version, make, isOrdered: true }, call)
 }

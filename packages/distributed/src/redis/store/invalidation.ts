@@ -1,7 +1,7 @@
 /**
- * Implements `deleteByTag`, `expireByTag`, and `clear`. Each updates the tag's or namespace's marker key on every
- * server, regardless of the number of entries. In a Redis Cluster, `clear` instead deletes the namespace's marker in
- * each slot.
+ * Implements `deleteByTag`, `expireByTag`, and `clear`. Instead of changing the entries, each records the invalidation
+ * on every server in the tag's or namespace's metadata key (its *marker*), which reads check. In a Redis Cluster,
+ * `clear` deletes the namespace's marker in each slot.
  */
 
 import { isPartTag, keyOfPart } from '@mtaio/core/engine'
@@ -54,7 +54,7 @@ export async function invalidateTags(
         queueTags(context, space, tags.slice(from), isExpiry)
         throw error
       }
-      // The remaining tags are still tried.
+      // Save the error for the end, so that the remaining batches of tags are still invalidated.
       refusals.push(error)
     }
     for (const { replica, tags: again } of early) {
@@ -67,8 +67,9 @@ export async function invalidateTags(
 }
 
 /**
- * Returns the internal child entry tags (`inheritTags`) that must be invalidated again later on this server, because
- * the change to the child entry may still be in its retry queue.
+ * With `inheritTags`, an entry built from another entry (its child) carries an internal tag for that child. Returns
+ * those internal tags whose child may still have a write in this server's retry queue. They must be invalidated again
+ * afterward, because entries can be rebuilt from the stale child until then.
  */
 function earlyTagsOn(replica: Replica, space: KeySpace, tags: readonly string[]): { replica: Replica; tags: string[] } {
   const { missedWrites } = replica
@@ -107,7 +108,7 @@ async function invalidateWhenReady(
   return replicas.formats.current.invalidations.invalidate(request, call, writeMarkers)
 }
 
-/** Queues invalidations that have failed for all servers. */
+/** Adds failed tag invalidations to every server's retry queue. */
 function queueTags(context: RedisContext, space: KeySpace, tags: readonly string[], isExpiry: boolean): void {
   const { replicas, inheritsTags } = context
   if (inheritsTags) {
@@ -127,10 +128,11 @@ function queueTags(context: RedisContext, space: KeySpace, tags: readonly string
 }
 
 /**
- * Queues invalidations of application tags, which parent entries may have inherited. Other clients can build parents
- * from stale child entries until the invalidation arrives, so it takes effect as of its first delivery. Other servers
- * and retries, possibly hours later, reuse that timestamp, because entries that can't be reloaded may have these tags
- * too.
+ * Queues failed invalidations of user-defined tags in a cache with `inheritTags`.
+ *
+ * Until an invalidation arrives, other clients can build new entries from the stale ones. Its cutoff is therefore the
+ * time of its first successful delivery, not the time of the failure. Deliveries to other servers, possibly hours
+ * later, reuse that cutoff, so that they don't delete newer data such as sessions.
  */
 function queueInheritedTags(context: RedisContext, space: KeySpace, tags: readonly string[], isExpiry: boolean): void {
   const { replicas } = context
@@ -151,9 +153,9 @@ function queueInheritedTags(context: RedisContext, space: KeySpace, tags: readon
 }
 
 /**
- * Queues invalidations of the internal tags that link parent entries to their child entries. Other clients can build
- * parents from stale children until a server has caught up, so these are sent last and cover everything stored until
- * then. Only parent entries have these tags, so the worst case is extra cache misses.
+ * Queues invalidations of the internal tags that link an entry (the parent) to the entries it was built from (its
+ * children). Other clients can build parents from stale children until a server has caught up, so these are sent last
+ * and cover everything stored until then. Parents can be rebuilt, so the worst case is extra cache misses.
  */
 function queuePartTags(
   context: RedisContext,
@@ -171,7 +173,8 @@ function queuePartTags(
       sendTag(context, replica, { space, tag, target }, datedNow(replicas, space))
     return { ...missedTag(target, queued, send), isLast: true, isDatedWhenSent: true }
   }
-  // A parent entry built from one server's stale child entries may be stored on any other server.
+  // Once a server has caught up, repeat the invalidation on the others, because they may hold entries that were built
+  // from its stale data.
   const repeatOnOthers = (replica: Replica, tag: string): void => {
     for (const other of replicas.all) {
       if (other === replica) continue
@@ -203,7 +206,7 @@ function datedNow(replicas: ReplicaSet, space: KeySpace): Dated {
 /**
  * Builds the retry queue item for a tag invalidation.
  *
- * @param queued - determines which reads it blocks and which queued writes it supersedes
+ * @param queued - the invalidation's cutoff as of when it was queued; `send` may use a later one
  */
 function missedTag({ id, marker }: MarkerTarget, queued: Dated, send: MissedWrite['send']): MissedWrite {
   return { id, coversUpTo: queued.change.limit, ...queued.deferred.blockedReads(() => marker), send }
@@ -225,8 +228,8 @@ async function sendTag(
 }
 
 /**
- * Queues a failed `clear`. Its cutoff is the time of the failure, even with `inheritTags`, because a later one would
- * remove sessions and counters that other clients have stored since.
+ * Queues a failed `clear` for retry. The retry uses the time of the failure as its cutoff, so that it keeps sessions
+ * and counters that other clients store in the meantime. Unlike a tag invalidation, it does so even with `inheritTags`.
  */
 function queueClear({ replicas, sweeper }: RedisContext, space: KeySpace, progress: ClearProgress): void {
   const version = versionOfFailure(replicas.time, MAX_LEAD)
@@ -245,8 +248,8 @@ function queueClear({ replicas, sweeper }: RedisContext, space: KeySpace, progre
 }
 
 /**
- * Describes a tag invalidation. `write` looks up the layout on each call, because the invalidation may be queued before
- * the layout has been detected.
+ * Describes a tag invalidation. `write` reads `replicas.layout` on each call, because the invalidation may be queued
+ * before the client knows whether the server uses hash slots, which affects key names.
  */
 function tagTarget(replicas: ReplicaSet, space: KeySpace, tag: string, isExpiry: boolean): MarkerTarget {
   return {

@@ -16,7 +16,8 @@ import type { Replica } from '../server/replica.js'
 type RecordReport = KeyReport<StoredRecord>
 
 /**
- * A deletion is attributed to a `deleteByPrefix` if it follows within this time, ms, because the scan takes a while.
+ * A tombstone is attributed to a `deleteByPrefix` call if it was written within this many ms of the call's start, since
+ * the call's scan takes a while to reach each key.
  */
 const MAX_PREFIX_DELETION_DELAY = 60_000
 /**
@@ -123,7 +124,7 @@ function lastClearOf(space: KeySpace, { copies, at }: RedisLookup): string | und
   const instants = space.markers.map((marker) => Math.max(...copies.map((copy) => copy.marker(marker)?.deleted ?? 0)))
   const latest = Math.max(...instants)
   if (latest === 0) return undefined
-  // A `clear` is versioned slightly in the future, so subtract that lead to get the time of the call.
+  // A `clear` is timestamped about `RESERVED_MS` in the future, so subtract that to get the time of the call.
   const time = new Date(Math.min(at, timeOf(versionAt(latest)) - RESERVED_MS))
   return `The namespace '${pathAt(space, instants.indexOf(latest))}' was cleared at ${time.toISOString()}.`
 }
@@ -133,7 +134,7 @@ function pathAt({ root, names }: KeySpace, depth: number): string {
   return [root, ...names.slice(0, depth)].join('/')
 }
 
-/** The copies that hold the record that was found. */
+/** Returns the responses of the servers that hold the newest version of the record. */
 function holdersOf({ copies, version }: RedisLookup): Copy[] {
   return copies.filter(({ record }) => record !== undefined && compareVersions(record, version, VERSION_AT) === 0)
 }
@@ -147,7 +148,10 @@ function hasRestarted(copy: Copy, space: KeySpace): boolean {
   return run !== 0 && copy.server.run !== 0 && run !== copy.server.run
 }
 
-/** Maps the key of the marker that invalidated a record (`rulingKey`) to its tag or namespace. */
+/**
+ * Returns the tag or namespace that invalidated a record, given the key in which the invalidation was recorded
+ * (`rulingKey`).
+ */
 function causeOf(
   { layout, formats }: ReplicaSet,
   space: KeySpace,
@@ -167,7 +171,7 @@ function invalidatedBy(space: KeySpace, cause: Cause): InvalidatedBy {
     : { kind: 'clear', namespace: pathAt(space, cause.depth) }
 }
 
-/** Returns the time of the latest invalidation in the marker that invalidated the record, in ms since the epoch. */
+/** Returns when the tag or namespace that made the record invalid was last invalidated, in ms since the epoch. */
 function invalidatedAt({ copies, by, at }: RedisLookup): number {
   return Math.min(at, Math.max(...copies.map((copy) => copy.marker(by!)?.changed ?? 0)) / 1000)
 }

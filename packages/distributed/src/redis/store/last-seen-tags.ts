@@ -1,6 +1,6 @@
 /**
- * The tags that this client has last seen under each key, so that the next read fetches their markers with the record.
- * If the tags are wrong or missing, the read takes a second round trip.
+ * Remembers each key's most recent tags. A read must check whether the entry's tags have been invalidated, and knowing
+ * them in advance lets it fetch that information along with the entry. A wrong guess only costs a second round trip.
  */
 import { RecentMap } from '@mtaio/core/engine'
 

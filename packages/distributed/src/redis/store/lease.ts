@@ -35,7 +35,7 @@ export async function takeLease(
   try {
     const outcome = await firstAnswer(replicas, preferUp(replicas.routing.routeOf(name).all), call, async (replica) => {
       asked.add(replica)
-      // The release of this client's last lease may still be waiting in a batch.
+      // Send batched writes first, because they may include the release of this client's previous lease on the key.
       replica.flushWrites()
       const write = { ...deletionOf(replicas, key, version, NO_VERSION), ttl: Math.ceil(ttl) }
       // If this command were repeated and arrived after the release, it would hold the lease for its whole TTL.

@@ -1,15 +1,15 @@
 /**
- * Handles an overflow of one server's retry queue. It drops writes to make room, and when the server recovers, removes
- * all entries that those writes may have affected. Until then, this client doesn't read those entries from that server.
+ * Handles an overflow of one server's retry queue. It drops writes to make room. When the server recovers, a *cleanup*
+ * removes all entries that those writes may have affected. Until then, this client doesn't read those entries from that
+ * server.
  *
  * A Bloom filter remembers the dropped keys, so that other entries can be kept. A dropped tag or prefix invalidation
  * may affect any entry in its namespace.
  *
- * Deleting the namespace's marker would take just one command, but would also invalidate nested namespaces, which may
- * hold sessions. A scan therefore removes the namespace's own entries, and the marker is normally deleted only for a
- * dropped `clear`.
+ * The cleanup finds the entries with a scan. Invalidating the whole namespace would be cheaper, but would include
+ * nested namespaces, which may hold sessions. That's normally done only for a dropped `clear`.
  *
- * With standalone servers, the other replicas then hold the only copies of the affected entries, so a resync follows.
+ * With standalone servers, a resync then copies the current values back from the other replicas.
  */
 import type { CacheError } from '@mtaio/exceptions'
 import { groupsToDrop, MAX_LOST_NAMESPACES } from '../../store/overflow.js'
@@ -52,28 +52,31 @@ interface Loss {
    */
   readonly slots: ClearProgress
   /**
-   * True if other servers may have missed the changes too, so that without a tombstone, read repair would restore a
-   * removed value. Otherwise, their copies stay valid.
+   * True if the stale entries must be replaced with tombstones instead of just removed. That's needed if other replicas
+   * may have missed the same writes, because read repair would copy their stale values back.
    */
   readonly needsTombstones: boolean
   /**
-   * True if invalidations of parent entries (`inheritTags`) were dropped. Other clients can rebuild parents from stale
-   * child entries during the scan, so a second scan is needed.
+   * True if a dropped invalidation targeted entries that are built from other entries (`inheritTags`). Other clients
+   * can rebuild them from stale entries that the scan hasn't reached yet, so a second scan is needed.
    */
   readonly hasPages: boolean
 }
 
-/** The number of namespaces cleaned up per step. In a Redis Cluster, each may need one command per slot. */
+/** How many namespaces one call to `send` processes. In a Redis Cluster, each may need one command per slot. */
 const NAMESPACES_PER_STEP = 16
-/** The number of SCAN pages processed per step. Other queued writes are delivered between steps. */
+/** How many SCAN replies one call to `send` processes. Other queued writes are delivered between calls. */
 const PAGES_PER_STEP = 8
 
 export class LostWrites implements MissedWrite {
   readonly id: string
-  /** `#losses` and `#clears` hold the pending cleanup, keyed by namespace path. */
+  /**
+   * The namespaces that still hold stale entries, by path. Those in `#losses` need a scan, and those in `#clears` must
+   * be invalidated entirely.
+   */
   readonly #losses = new Map<string, Loss>()
   readonly #clears = new Map<string, ClearProgress>()
-  /** The keys of dropped writes in all namespaces. The filter is freed once the cleanup is complete. */
+  /** The keys of dropped writes in all namespaces. The filter is freed once their stale entries have been removed. */
   #droppedKeys: BloomFilter | undefined
   /**
    * One of the dropped writes, sent as a cheap test before scanning. If it fails, for example because a shard is down,
@@ -81,7 +84,9 @@ export class LostWrites implements MissedWrite {
    */
   #probe: MissedWrite | undefined
   #walk: AsyncGenerator<void> | undefined
-  /** The other servers whose resync must wait until this server's cleanup is complete. */
+  /**
+   * The other servers whose resync must wait until this server's stale entries are gone, so that it doesn't copy them.
+   */
   readonly #waitingRefills = new Set<LostWrites>()
 
   constructor(
@@ -95,7 +100,10 @@ export class LostWrites implements MissedWrite {
     return this.#losses.size + this.#clears.size > 0
   }
 
-  /** Drops the largest groups of writes from the server's retry queue, and queues this cleanup in their place. */
+  /**
+   * Drops the largest groups of writes from the server's retry queue. This object is queued in their place, and removes
+   * the affected entries when the server recovers.
+   */
   makeRoom(): void {
     const { missedWrites } = this.replica
     const groupOf = (write: MissedWrite): string => {
@@ -126,8 +134,8 @@ export class LostWrites implements MissedWrite {
   }
 
   /**
-   * Runs the next cleanup step. After a failure, the scan starts over, because its cursor may be invalid if the server
-   * has restarted.
+   * Removes the next batch of entries that the dropped writes left stale. After a failure, the scan starts over,
+   * because its cursor may be invalid if the server has restarted.
    */
   async send(): Promise<CacheError | undefined> {
     try {
@@ -149,8 +157,8 @@ export class LostWrites implements MissedWrite {
   }
 
   /**
-   * Requests a resync through the retry queue. That way, the request is retried on failure, and this client keeps
-   * flagging the server as behind until the request arrives.
+   * Requests a resync, which copies the removed entries back from other replicas. The request goes through the retry
+   * queue, so it's retried on failure, and other clients keep being told that the server is behind until it succeeds.
    */
   #queueRefill(): void {
     const { replicas, replica } = this
@@ -162,8 +170,9 @@ export class LostWrites implements MissedWrite {
   }
 
   /**
-   * Whether a resync could restore deleted entries from this server. A dropped `clear` leaves no trace on other
-   * servers, and the tombstones for changes that all servers missed may expire before this one recovers.
+   * Whether resyncing another server from this one could bring deleted entries back. That's possible if this server
+   * still holds entries whose deletion the others may not remember: a dropped `clear` leaves no trace on them, and
+   * their tombstones may expire before this server recovers.
    */
   get #isUnsafeSource(): boolean {
     return this.#clears.size > 0 || [...this.#losses.values()].some(({ needsTombstones }) => needsTombstones)
@@ -218,8 +227,7 @@ export class LostWrites implements MissedWrite {
       yield* this.#removeEntries(losses)
     } catch (error) {
       if (!isForbidden(error as CacheError) && !concernsCommand(error as CacheError)) throw error
-      // If the server doesn't allow SCAN, fall back to deleting the namespace markers, which invalidates all of their
-      // entries.
+      // If the server doesn't allow SCAN, fall back to invalidating the affected namespaces entirely.
       for (const path of losses.keys()) this.#clears.set(path, {})
     }
     for (const [path, loss] of losses) {
@@ -234,7 +242,8 @@ export class LostWrites implements MissedWrite {
     const { layout, formats, time } = this.replicas
     const space = this.#spaceAt(path)
     throwUnlessHopeless(await layout.forgetOn(this.replica, space, progress))
-    // Records in an older format don't depend on markers, so also clear the namespace using that format.
+    // `forgetOn` only invalidates records in the current format. If the legacy format 1 is in use, clear its records
+    // too.
     const deferred = formats.current.invalidations.defer(space, () => time.nextVersion())
     const clear = deferred.writeAfterMarker({ kind: 'clear' })
     if (clear !== undefined) throwUnlessHopeless(await this.replica.store(clear))
@@ -253,12 +262,15 @@ export class LostWrites implements MissedWrite {
     )
   }
 
-  /** One scan serves all namespaces, because each scan makes the server look at all its keys. */
+  /**
+   * Removes the stale entries of all affected namespaces in a single scan, because SCAN visits every key regardless of
+   * its pattern.
+   */
   async *#removeEntries(losses: ReadonlyMap<string, Loss>): AsyncGenerator<void> {
     const [first] = losses.keys()
     const pattern = losses.size === 1 ? this.#spaceAt(first!).patternOf() : this.#spaceAt('').patternBelow
-    // Each SCAN page contains few dropped keys, so keep scanning and await the removals together at the end of the
-    // step.
+    // Each SCAN reply usually has few keys to remove, so keep scanning while the removals are in flight, and await them
+    // every `PAGES_PER_STEP` replies.
     const pages: Promise<CacheError | undefined>[] = []
     const endStep = async (): Promise<void> => {
       for (const error of await Promise.all(pages.splice(0))) throwUnlessHopeless(error)
@@ -318,7 +330,8 @@ function isLeft(progress: ClearProgress | undefined, key: string): boolean {
 }
 
 /**
- * Throws `error` unless it's specific to the command and would recur on every retry, blocking the rest of the cleanup.
+ * Throws `error` so that the work is retried later. An error caused by the command itself is ignored instead, because
+ * it would recur on every retry and block the remaining removals.
  */
 function throwUnlessHopeless(error: CacheError | undefined): void {
   if (error !== undefined && !concernsCommand(error)) throw error

@@ -12,17 +12,18 @@ import type { Call } from '../server/call.js'
 import type { Write } from '../server/format.js'
 
 /**
- * The flags for `set`: `AS_COPY` for reloadable values, and `AS_ORIGINAL` in `originals` namespaces. `REPLACES_ANYWAY`
- * overwrites the previous record even if the new one has already been invalidated. `KEEPS_OLDER` keeps the previous
- * record if the server is out of memory.
+ * The write flags for `set`: `AS_COPY` for ordinary cached values, and `AS_ORIGINAL` for data that can't be reloaded,
+ * such as sessions. `REPLACES_ANYWAY` overwrites the previous record even if the new one has already been invalidated.
+ * `KEEPS_OLDER` keeps the previous record if the server has no memory for the new one.
  */
 const AS_COPY = { flags: Flag.REPLACES_ANYWAY }
 const AS_ORIGINAL = { flags: Flag.REPLACES_ANYWAY | Flag.KEEPS_OLDER }
 
 /**
- * Encodes an entry or `DELETION` as a record of `version`, and returns the write that stores it.
+ * Encodes an entry or `DELETION` as a record with the given version, and returns the write that stores it.
  *
- * @param watched - for a loaded value: further tags, besides the entry's own, whose invalidation refuses the write
+ * @param watched - for a loaded value, extra tags that aren't stored with the entry. The write is rejected if one of
+ *   them was invalidated during the load.
  */
 export function writeOf(
   replicas: ReplicaSet,
@@ -48,8 +49,8 @@ export function writeOf(
 }
 
 /**
- * Sends a record that one replica has already accepted to the other replicas, without its expected version and fence.
- * Here `'copy'` and `isCopy` mean such a write to further replicas, and are unrelated to `AS_COPY`.
+ * Replicates a conditional write that one replica has already accepted. That replica has decided the outcome, so the
+ * conditions (`expected` and `fence`) are removed for the others.
  */
 export async function spreadDecided(
   replicas: ReplicaSet,

@@ -33,8 +33,8 @@ export function queueDeletion(replicas: ReplicaSet, space: KeySpace, name: strin
 
 /**
  * Queues a deletion for the key's replicas that a read couldn't reach, because they may hold a value that the others
- * lack. It doesn't flag them as behind (with a note), because other clients would then discard every entry that only
- * those replicas hold, including sessions.
+ * lack. Other clients aren't told that those replicas missed a write, because they would then discard every entry that
+ * only those replicas hold, including sessions.
  */
 export function queueForUnreachableOwners(
   replicas: ReplicaSet,
@@ -43,7 +43,8 @@ export function queueForUnreachableOwners(
   found: RedisLookup,
 ): void {
   const { owners } = replicas.routing.routeOf(name)
-  // A read that finds a record may stop before it has asked every healthy owner.
+  // A read can stop as soon as it finds a record, so a healthy replica without a response may simply not have been
+  // queried.
   const wasSkipped = (owner: Replica): boolean => found.record !== undefined && owner.isAvailable
   const unreachable = owners.filter((owner) => found.copyOn(owner) === undefined && !wasSkipped(owner))
   if (unreachable.length === 0) return
@@ -55,9 +56,11 @@ export function queueForUnreachableOwners(
   for (const replica of unreachable) {
     const send = async (): Promise<CacheError | undefined> => {
       const [hadRecord, error] = await Promise.all([mayHaveRecord(replica, key), change.deleteOn(replica, key)])
-      // Without this check, a full server would get a tombstone for every new key that it rejected.
+      // Repeat the deletion on the other replicas only if this one had a record. Otherwise, a replica that's out of
+      // memory would gain a tombstone for every new key that it rejected.
       if (error !== undefined || !hadRecord) return error
-      // A client that reconnected sooner may have copied the value to the other owners, or may be about to.
+      // Delete the key on the other replicas too, because another client's read repair may be copying the stale value
+      // there.
       await Promise.all(owners.filter((owner) => owner !== replica).map(repeatOn))
       return undefined
     }
@@ -72,10 +75,10 @@ async function mayHaveRecord(replica: Replica, key: string): Promise<boolean> {
 }
 
 /**
- * Queues a tombstone for a server that was last seen without a value for the key. It only guards against in-flight loads and read
- * repairs, so it doesn't block reads, and it's skipped before it could make the queue overflow.
+ * Queues a tombstone for a server that had no value for the key, to stop in-flight loads and read repairs from storing
+ * a stale one. It's only a precaution, so it doesn't block reads, and it's skipped if the queue is half full.
  *
- * @param earlier - the deletion that the tombstone repeats, so that values written since then survive
+ * @param earlier - the original deletion, whose cutoff time is reused so that newer values survive
  */
 export function queueTombstone(replicas: ReplicaSet, replica: Replica, key: string, earlier?: FailedChange): void {
   if (replica.missedWrites.size >= MAX_MISSED_WRITES / 2) return
@@ -84,9 +87,9 @@ export function queueTombstone(replicas: ReplicaSet, replica: Replica, key: stri
 }
 
 /**
- * Waits for in-flight retry queue deliveries to reachable servers, because the queue is lost when this client closes.
- * After an overflow, delivery includes a scan, so it only times out if it stops making progress. Returns `undefined` if
- * there's nothing to wait for.
+ * Before the client closes and loses its retry queues, waits for deliveries that are in progress. A delivery can
+ * include a long scan, so the wait only times out if progress stops. Returns `undefined` if there's nothing to wait
+ * for.
  */
 export function finishDeliveries({ withFormer, timers, deps }: ReplicaSet): Promise<unknown> | undefined {
   const finish = async ({ missedWrites }: Replica): Promise<void> => {

@@ -1,22 +1,22 @@
 /**
- * Orders overlapping forced loads of one key. A load's result replaces those of loads that started earlier, but never
- * that of a load that started later.
+ * Orders concurrent *forced loads* (loads with `force: true`) of one key. A load's result replaces those of loads that
+ * started earlier, but never that of a load that started later.
  *
- * A forced load begins by giving the key a new version, its *start* (`fills.ts`), which orders the loads without a
- * clock. A load that doesn't overlap another stores its value normally and never gets here. Overlapping loads work as
- * follows:
+ * A forced load begins by giving the key a new version, its *start version* (`fills.ts`), which orders the loads
+ * without a clock. A load that doesn't overlap another stores its value normally and never gets here. Overlapping loads
+ * work as follows:
  *
  * 1. A starts, and then B starts.
- * 2. A finishes, and its write is rejected because of B's start. The key's version shows that only forced loads have
- *    advanced it.
- * 3. A writes its start to the key `…//refreshed:NAME`, which accepts only newer versions. This would fail if B had
- *    finished.
- * 4. A stores its value with a version that looks like another start. An ordinary load's version would block B.
- * 5. A writes its start to the key `…//replaced:NAME` in the same way.
+ * 2. A finishes, and its write is rejected because B has advanced the version. Each kind of write advances it by a
+ *    recognizable amount, so A can tell that only forced loads have done so.
+ * 3. A writes its start version to the key `…//refreshed:NAME`, which accepts only newer versions. This would fail if B
+ *    had finished.
+ * 4. A stores its value, advancing the version as the start of a forced load would, so that B can still overwrite it.
+ * 5. A writes its start version to the key `…//replaced:NAME`, to signal that the stale value is gone.
  * 6. B finishes and does the same.
  *
  * A load reads the key before step 3 and expects that version in step 4, so it can't overwrite a later value that
- * arrives in between. With multiple replicas, the first one orders the starts and the values (`isOrdered`).
+ * arrives in between. With multiple replicas, the first replica decides the order of these writes (`isOrdered`).
  *
  * A load never returns while the key holds a value from before its start. If it's rejected in step 3, it therefore
  * waits for a later load to complete step 5. If that takes too long, for example because the other process has died, it
@@ -45,7 +45,7 @@ import type { Write } from '../server/format.js'
 import type { RedisLookup } from '../server/found.js'
 import { overwrite, writeOf } from './new-record.js'
 
-/** A load, with the read that began it. */
+/** An in-flight load. `found` is the result of the cache read that preceded it. */
 export interface BegunLoad {
   readonly space: KeySpace
   readonly name: string
@@ -59,7 +59,10 @@ export interface LoadResult {
   make(version: Version, expected: Version): Write
 }
 
-/** The maximum number of attempts to store a result while other forced loads keep changing the key's version. */
+/**
+ * The maximum number of attempts to store a result while other loads with `force: true` keep changing the key's
+ * version.
+ */
 const MAX_ATTEMPTS = 20
 /**
  * The fraction of a call's remaining time that's spent retrying and waiting. The rest is reserved for deleting the
@@ -73,11 +76,11 @@ const TRYING_FRACTION = 3 / 4
 const PAUSES = [1, 2, 4, 8, 15, 20, 50, 50, 50, 100, 100, 200, 200, 200]
 
 /**
- * Stores the result of a forced load whose first write was rejected, unless a later load has finished or another
- * operation has changed the key. Afterward, the key holds no value from before the load, unless the result is
- * `'invalidated'`.
+ * Retries storing the result of a `force: true` load after a version conflict. It gives up if a load that started later
+ * has finished, or another operation has changed the key. Either way, the value from before the load is gone afterward,
+ * unless this returns `'invalidated'`.
  *
- * @param refusedBy - a read of the key made after the rejection
+ * @param refusedBy - a read of the key made after the conflict
  */
 export async function storeAmongForcedLoads(
   replicas: ReplicaSet,
@@ -114,8 +117,8 @@ export async function storeAmongForcedLoads(
 }
 
 /**
- * Deletes the previous value for a forced load that has nothing to store and whose first write was rejected. Returns
- * whether the deletion was applied.
+ * A `force: true` load whose result isn't cached must still delete the previous value. This does so after a version
+ * conflict, respecting the order of concurrent loads. Returns whether the deletion was applied.
  */
 export async function removeAmongForcedLoads(replicas: ReplicaSet, load: BegunLoad, call: Call): Promise<boolean> {
   const later = await compareCopies(replicas, load.space, load.name, call)
@@ -129,8 +132,8 @@ function removalBy(replicas: ReplicaSet, { space, name, found }: BegunLoad): Loa
 }
 
 /**
- * Stores a load's result if the key hasn't changed since the read `later`, and signals that to waiting loads (steps 4
- * and 5 in the file header).
+ * Stores a load's result if the key still has the version in `later`. It then updates the `replaced` key, which earlier
+ * loads poll to learn that the stale value is gone.
  */
 async function storeOver(
   replicas: ReplicaSet,
@@ -146,17 +149,19 @@ async function storeOver(
   const make = (own: Version): Write => result.make(own, expected)
   const request = { kind: 'fill', space, name, version, make, derivation, isOrdered: true } as const
   const { kind } = await replicate(replicas, request, call)
-  // Ignore a failure to update the `replaced` key, because the result is already stored. At worst, a waiting load
-  // deletes it.
+  // The result is already stored, so ignore a failure to tell the waiting loads. At worst, one of them times out and
+  // deletes the entry.
   if (kind === 'stored') await note(replicas, load, space.replacedOf(name), call).catch(() => false)
-  // Flush the rollbacks, so that replicas that accepted the result drop it before they're read again.
+  // Some replicas may have accepted the rejected write. Send the removals that `replicate` batched for them before the
+  // key is read again.
   else for (const replica of replicas.all) replica.flushWrites()
   return kind
 }
 
-/** Deletes the key as a last resort, when a forced load can't confirm that the stale value is gone. */
+/** Deletes the key as a last resort, when a `force: true` load can't confirm that the stale value is gone. */
 async function deleteOldValue(replicas: ReplicaSet, load: BegunLoad, later: RedisLookup, call: Call): Promise<void> {
-  // Try a forced-load version first, so that the deletion doesn't stop later loads from storing their results.
+  // First try to store the deletion as this load's result, which later loads can overwrite. The ordinary deletion below
+  // would stop them from caching their results.
   if (showsOnlyForcedLoads(replicas, load, later)) {
     if ((await storeOver(replicas, load, removalBy(replicas, load), later, call)) === 'stored') return
   }
@@ -175,8 +180,8 @@ function mayBeOld({ found }: BegunLoad, { entry, version }: RedisLookup): boolea
 }
 
 /**
- * Whether one of the key's replicas still lacks the change that the read `later` found. If so, that read has already
- * started repairing it.
+ * Whether any replica may still hold the value from before the load, although the more recent read (`later`) found a
+ * newer record on another. If so, that read has already started a read repair.
  */
 function hasLaggingOwner(replicas: ReplicaSet, { name, found }: BegunLoad, later: RedisLookup): boolean {
   return replicas.routing.routeOf(name).owners.some((owner) => {
@@ -191,8 +196,8 @@ function mayBeUnchanged(version: Version, start: Version): boolean {
 }
 
 /**
- * Whether an in-flight forced load could still overwrite the record that a later read found. This doesn't write
- * anything.
+ * Whether an in-flight load can still cache its result even though the key's version has advanced. That requires a
+ * `force: true` load that no later one has overtaken. This doesn't write anything.
  */
 export async function mayStillStore(
   replicas: ReplicaSet,
@@ -206,12 +211,15 @@ export async function mayStillStore(
   return compareVersions(ended.version, found.version) <= 0
 }
 
-/** Whether the load is a forced one, and only other forced loads and renewals have moved the key's version since its start. */
+/**
+ * Whether the load uses `force: true`, and the key's version has been advanced only by other such loads or TTL renewals
+ * since it started.
+ */
 function showsOnlyForcedLoads(replicas: ReplicaSet, { space, name, found }: BegunLoad, later: RedisLookup): boolean {
   if (!found.isForced) return false
   if (later.isRenewalOf(found)) return true
-  // A value loaded after an invalidation derives its version from the invalidation instead of the key, so check those
-  // versions too.
+  // Forced loads are recognized by how far they advance a version. After a tag or namespace invalidation, they advance
+  // from the invalidation's version instead of the key's, so try those starting points too.
   const format = replicas.formats.current
   const tags = [...found.tags, ...(found.record?.tags ?? NO_TAGS), ...(later.record?.tags ?? NO_TAGS)]
   const markers = [...format.keysToRead(space, space.keyOf(name)), ...format.tagKeysToRead(space, tags)]
@@ -223,8 +231,8 @@ function showsOnlyForcedLoads(replicas: ReplicaSet, { space, name, found }: Begu
 }
 
 /**
- * Writes the load's start version to `key`, where earlier loads can see it. Returns `false` if a load that started
- * later has already done so.
+ * Signals a load's progress to concurrent loads by writing the version at which it started to the coordination key
+ * `key`. Returns `false` if a load that started later has already done so.
  */
 async function note(
   replicas: ReplicaSet,

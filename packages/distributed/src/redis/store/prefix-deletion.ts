@@ -60,7 +60,8 @@ export async function deleteByPrefix(
       await Promise.all(names.map((name) => visit(name, () => remove(name, step))))
     }
   } catch (error) {
-    // Unlike other changes, a scan that fails with a quorum error is incomplete even on the servers that responded.
+    // Other operations aren't queued again after a quorum error, because the servers that responded have applied them.
+    // Here the error aborts the scan, so every server needs a retry.
     const isUnfinished = isDeliverableLater(error) || error instanceof CacheQuorumError
     if (isUnfinished) for (const replica of replicas.all) onMissed(replica)
     throw error
@@ -72,8 +73,8 @@ export async function deleteByPrefix(
 }
 
 /**
- * Whether a scanned key needs a tombstone. One that's already deleted normally doesn't, because the prefix log blocks
- * in-flight loads. Other caches' keys are left alone.
+ * Whether a key found by the scan needs a tombstone. One that's already deleted normally doesn't, because in-flight
+ * loads for the prefix were blocked before the scan. Other caches' keys are left alone.
  *
  * @param isServerAway - true if a server is unreachable, since it may hold a value that's newer than the existing
  *   tombstone
@@ -86,8 +87,9 @@ function needsTombstone(space: KeySpace, name: string, { record, error }: RedisL
 }
 
 /**
- * Adds the prefix to each server's prefix log, which stops matching in-flight loads from caching their results. This
- * needs the same quorum as other invalidations. Servers that miss it receive it when they recover.
+ * Stops in-flight loads of matching keys from caching their results, by adding the prefix to each server's log of
+ * `deleteByPrefix` calls. This needs the same quorum as other invalidations. Servers that miss it receive it when they
+ * recover.
  */
 async function fenceLoads(
   replicas: ReplicaSet,
@@ -121,8 +123,8 @@ async function fenceLoads(
 }
 
 /**
- * Adds the prefix to one server's prefix log, which stops matching in-flight loads from caching their results. Resolves
- * to an error on failure.
+ * Adds the prefix to one server's log of `deleteByPrefix` calls, which stops in-flight loads of matching keys from
+ * caching their results. Resolves to an error on failure.
  */
 export async function fenceLoadsOn(
   replicas: ReplicaSet,
@@ -141,7 +143,8 @@ export async function fenceLoadsOn(
   }
   const logged = await replica.apply(entry, call.deadline)
   if ('error' in logged) return logged.error
-  // The record format has changed, and the new format has its own way to block in-flight loads.
+  // Nothing was logged, because the cache has just switched to a record format that blocks in-flight loads in another
+  // way.
   if (logged.kind !== 'done' || logged.number === undefined) return undefined
   const mark = async (markers: readonly string[], { deadline }: Call): Promise<CacheError | undefined> => {
     const group = { spaces: [markers[0]!, markers.at(-1)!], tags: NO_TAGS, watched: NO_TAGS }
@@ -152,7 +155,10 @@ export async function fenceLoadsOn(
   return replicas.layout.forEachMarkerSet(space, call, mark)
 }
 
-/** Queues the deletion for one server, which is scanned when it is back. Entries that are written after `beganAt` stay. */
+/**
+ * Queues a `deleteByPrefix` for a server that missed it, to run when the server recovers. Entries written after
+ * `beganAt` are kept.
+ */
 function queueOn(replicas: ReplicaSet, replica: Replica, space: KeySpace, prefix: string, beganAt: number): void {
   const change = new FailedChange(replicas, beganAt)
   const start = space.keyOf(prefix)
@@ -196,7 +202,7 @@ export async function headOn(replica: Replica, key: string, call: Call): Promise
 }
 
 export function belongsToAnotherCache(space: KeySpace, key: string, head: Uint8Array | null): boolean {
-  // A marker begins with a checksum, which can look like the start of a record.
+  // Rule out tag and namespace metadata (markers) first, because their leading checksum can look like a record header.
   if (head !== null && decodeMarker(head) !== null) return true
   if (head?.[0] === FORMAT && head.length > OWNER_AT) return head[OWNER_AT] !== space.owner
   return (head === null || !hasVersion(head)) && mayBeBookkeeping(space.nameOf(key) ?? '')

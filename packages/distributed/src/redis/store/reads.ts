@@ -1,4 +1,6 @@
-/** Reads entries, and collects what a load needs to store its value afterwards. */
+/**
+ * Reads entries. If a load follows, the read also saves the state needed to detect changes to the key during that load.
+ */
 import type { ReadOptions } from '../../store/cache-store.js'
 import { NO_TAGS } from '../format/envelope.js'
 import type { KeySpace } from '../format/keys.js'
@@ -88,8 +90,8 @@ export function hasChanged(
   earlier: RedisLookup,
   later: RedisLookup,
 ): boolean {
-  // Assume a change if the machine was suspended, because tombstones and invalidation markers may have expired in the
-  // meantime.
+  // Assume a change if the machine was suspended, because servers only remember deletions and invalidations for a
+  // limited time.
   if (later.showsWriteSince(earlier) || replicas.time.wasSuspendedSince(earlier.at)) return true
   const key = space.keyOf(name)
   const fence = new Fence(earlier, space, name, replicas.known, 0)

@@ -31,7 +31,8 @@ import { deleteByPrefix } from './prefix-deletion.js'
 import { hasChanged, readEntry } from './reads.js'
 
 /**
- * The minimum number of writes of tagged, non-expiring entries that triggers a background sweep for unused tag markers.
+ * A tag's metadata key never expires once an entry without a TTL has used it. After at least this many writes of such
+ * entries, a background scan (a sweep) looks for metadata keys that are no longer needed.
  */
 const MIN_WRITES_PER_SWEEP = 10_000
 
@@ -72,7 +73,8 @@ export class RedisNamespace implements StoreNamespace<RedisLookup> {
   }
 
   remove(name: string, call: StoreCall, options?: RemoveOptions): Promise<boolean> {
-    // If the cleanup after a rejected write is already past its deadline, queue the deletion instead of sending it.
+    // `ifPresent` is set when deleting the previous value after a failed write. If there's no time left, queue that
+    // deletion instead of sending it.
     if (options?.ifPresent && call.deadline <= this.#replicas.deps.clock.now())
       return deferRemoval(this.#replicas, this.space, name)
     const remove = options?.ifPresent ? removeIfPresent : removeEntry
@@ -141,13 +143,17 @@ export class RedisNamespace implements StoreNamespace<RedisLookup> {
     return reportOnKey(this.#replicas, this.space, name, options, callOf(this.#replicas, call))
   }
 
-  /** Remembers the tags of a written key, and starts a sweep after many writes of tagged entries without a TTL. */
+  /**
+   * Remembers a written key's tags for its next read, and occasionally starts a background scan for unused tag
+   * metadata.
+   */
   #recordWrite(name: string, { tags, expiresAt }: StoredEntry): void {
     const { lastSeenTags, sweeper } = this.context
     lastSeenTags.note(this.space.keyOf(name), tags)
     if (tags.length === 0 || expiresAt !== Number.POSITIVE_INFINITY) return
-    // The replaced entry may have had other tags, whose markers never expire. The threshold grows with the number of
-    // records in the last sweep, so that sweeping costs no more than the writes between two sweeps.
+    // This write may replace an entry with different tags, leaving behind tag metadata keys that never expire. The
+    // threshold grows with the size of the last scan, so that scanning for them costs no more than the writes in
+    // between.
     if (++this.#writesSinceSweep < Math.max(MIN_WRITES_PER_SWEEP, 2 * sweeper.lastCount)) return
     this.#writesSinceSweep = 0
     sweeper.request(this.space)

@@ -20,8 +20,8 @@ import type { PushConnection, SendOptions } from '../transport/transport.js'
 /** How long to wait before retrying a server that rejected both client tracking and pub/sub, in ms. */
 const RETRY_AFTER_REFUSAL = 10_000
 /**
- * The minimum time between connection attempts, in ms. Every lock triggers a subscription check, which would otherwise
- * flood a server that's at its connection limit.
+ * The minimum time between connection attempts, in ms. Each `withLock` call verifies the subscription and reconnects if
+ * needed, which would otherwise flood a server that's at its connection limit.
  */
 const CONNECT_INTERVAL = 250
 /** How long writers go on publishing after the last near cache has stopped listening, ms. */
@@ -32,9 +32,9 @@ const LISTENERS_TTL = 10_000
  */
 const RENEW_LISTENERS_EVERY = 4000
 /**
- * Without client tracking, a routine subscription check is skipped until the previous one is within this many ms of
- * expiring. Each check takes two commands, and some services bill per command. A near cache asks twice a second, so
- * this results in one check every 1.5 seconds.
+ * In pub/sub mode, a routine health check is skipped while the previous one remains valid for more than this many ms,
+ * because some services bill per command. The near cache requests a check twice a second, and this reduces that to one
+ * every 1.5 seconds.
  */
 const CHECK_MARGIN = 750
 /**
@@ -42,7 +42,10 @@ const CHECK_MARGIN = 750
  */
 const REFUSALS = new Set(['ERR', 'UNKNOWN_COMMAND', 'NOPERM', 'NOPROTO', 'NEAR_REFUSED'])
 
-/** Creates or renews the listeners' key, and returns its value: the time of its creation, and a random number. */
+/**
+ * Creates or renews the key that tells writers to publish their changes. Returns its value, which consists of its
+ * creation time and a random number.
+ */
 const LISTEN_TEXT = `local value = redis.call('GET', KEYS[1]) or ARGV[1]
 redis.call('SET', KEYS[1], value, 'PX', ARGV[2])
 return value`
@@ -69,7 +72,10 @@ export class Subscription {
   #openedAt = LONG_AGO
   #retryAt = LONG_AGO
   #renewAt = LONG_AGO
-  /** The value of the listeners' key, and the time from which all writers know of that key. */
+  /**
+   * The last seen value of the key that tells writers to publish their changes, and the time by which all writers will
+   * have noticed that key.
+   */
   #listeners = { value: '', noticedAt: LONG_AGO }
 
   constructor(
@@ -101,10 +107,11 @@ export class Subscription {
       const ask = (command: Command): Promise<Reply> =>
         new Promise((onReply, onError) => connection!.send(command, options, { onReply, onError }))
       const answers = Promise.all([...(isNew ? this.#subscribe(ask) : []), ask(['PING'])])
-      // Writers are not asked to publish before the server has accepted the subscription.
+      // On the first check, wait for the subscription to succeed before asking writers to publish their changes.
       if (this.completeUntil === LONG_AGO) await answers
-      // Run both concurrently, so that later checks take one round trip, like a lock's commit. All reads bypass the
-      // near cache while a lock holder's check is overdue.
+      // Ping the server and contact the writers concurrently, so that a check takes only one round trip. `withLock`
+      // triggers this check, and if it takes longer than acquiring the lock, all reads bypass the near cache until it
+      // finishes.
       await Promise.all([answers, this.#trackingRefusal && this.#tellWriters(options)])
       if (this.#connection !== connection) return
       const left = this.#listeners.noticedAt - sentAt
@@ -151,7 +158,12 @@ export class Subscription {
     else if (textOf(kind) === 'message') this.events.onChanged(keysIn(textOf(second)))
   }
 
-  /** Keeps the key alive that tells writers to publish their changes. @throws CacheError */
+  /**
+   * Keeps alive the key that tells writers to publish their changes. If the key has been recreated, notifications may
+   * have been missed, which is reported to the near cache.
+   *
+   * @throws CacheError
+   */
   async #tellWriters(options: SendOptions): Promise<void> {
     const { replicas, server } = this
     const { time, formats } = replicas
@@ -171,7 +183,7 @@ export class Subscription {
     this.#gap()
   }
 
-  /** Returns the value of the listeners' key, after creating or renewing the key if needed. @throws CacheError */
+  /** Creates or renews the key that asks writers to publish, if needed, and returns its value. @throws CacheError */
   async #keepListenersKey(options: SendOptions): Promise<string> {
     const { server } = this
     const { time, deps } = this.replicas

@@ -23,8 +23,9 @@ import { DateGaps, type Gap, MIN_GAP } from './date-gaps.js'
  */
 const MEASUREMENT_LIFE = 50_000
 /**
- * How far versions can be ahead of the servers' time, in ms. The version of a `clear` must exceed all versions that
- * namespace markers have reserved (`RESERVED_MS`), and the rest is a safety margin.
+ * How far a version's timestamp can be ahead of the servers' time, in ms. A namespace tracks an upper bound on its
+ * records' versions, which is set `RESERVED_MS` into the future so that it rarely needs updating. A `clear` must use a
+ * version above that bound. The extra 100 ms is a safety margin.
  */
 export const MAX_LEAD = RESERVED_MS + 100
 
@@ -79,9 +80,11 @@ export class ClusterClock {
   }
 
   /**
-   * Like `now`, but for comparisons with a user's `Date`. Until a server reports its time, a wall clock jump is assumed
-   * to be a suspend and is added to the result. The adjustment stops at this machine's wall clock, so that correcting a
-   * slow clock doesn't expire entries early.
+   * Returns the current time for comparisons with a user's `Date`, in ms since the epoch.
+   *
+   * It differs from `now` only after the wall clock has jumped forward, until a server reports its time. The machine
+   * may have been suspended, so the jump is added. The addition never takes the result past the wall clock, in case the
+   * jump only corrected a slow clock.
    */
   date(): number {
     const now = this.#look() + this.#offset
@@ -97,8 +100,8 @@ export class ClusterClock {
   }
 
   /**
-   * The sum of all forward wall clock jumps, in ms. If it grows while a TIME command is in flight, the reply is
-   * outdated.
+   * The sum of all forward wall clock jumps, in ms. If it grows while a TIME command is in flight, the machine may have
+   * been suspended, so the reply may be outdated.
    */
   get gapTotal(): number {
     this.#look()
@@ -179,9 +182,11 @@ export class ClusterClock {
   }
 
   /**
-   * @param earliest - the version's minimum timestamp, in ms since the epoch
-   * @param firstCounter - 1 for a future timestamp, so that a counter of 0 proves that a version was generated at the
-   *   time it shows
+   * Generates the next version: a timestamp, plus a counter that orders versions within one millisecond.
+   *
+   * @param earliest - the minimum timestamp, in ms since the epoch
+   * @param firstCounter - the counter's starting value. Pass 1 if `earliest` is in the future, because other clients
+   *   take a counter of 0 to mean that the timestamp is the actual time of the write.
    */
   #draw(earliest: number, firstCounter: number): Version {
     const time = Math.floor(earliest)

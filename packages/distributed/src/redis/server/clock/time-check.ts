@@ -1,6 +1,6 @@
 /**
- * Measures a server's clock with TIME. The first response also means that the server is reachable and its key layout
- * has been detected.
+ * Measures a server's clock with TIME. The first response also shows that the server is reachable, and by then the
+ * client has detected whether it uses hash slots.
  */
 import type { CacheError } from '@mtaio/exceptions'
 import { isTransient } from '../../transport/errors.js'
@@ -22,7 +22,7 @@ interface Server {
 
 /** The two stages of a time check. Each resolves to an error on failure, or `undefined` on success. */
 export interface TimeSteps {
-  /** Resolves on the server's first response, after which its key layout is known. */
+  /** Resolves on the server's first response, by which time the client knows whether it uses hash slots. */
   readonly answered: Promise<CacheError | undefined>
   readonly measured: Promise<CacheError | undefined>
 }
@@ -60,7 +60,7 @@ export class TimeCheck {
     const sentAt = time.clock.now()
     const { reply, error } = await server.request(['TIME'], { deadline, background: true })
     if (error !== undefined) return error
-    // The answer may have waited in the socket while the machine was suspended.
+    // The wall clock jumped, so the machine may have been suspended while the reply sat in the socket. Measure again.
     if (time.gapTotal > gapTotal) return this.#measure(deadline, left)
     const [seconds = 0, microseconds = 0] = Array.isArray(reply) ? reply.map((part) => Number(textOf(part))) : []
     if (seconds > 0) time.measured(server.id, seconds * 1000 + microseconds / 1000, sentAt)

@@ -19,7 +19,7 @@ export class Timers {
     return this.keptAlive(() => new Promise((resolve) => void this.clock.setTimer(resolve, ms)))
   }
 
-  /** Returns what `promise` resolves with, or `otherwise` at the deadline. */
+  /** Waits for `promise`, but resolves to `otherwise` if the deadline passes first. */
   until<R, Late>(deadline: number, promise: Promise<R>, otherwise: Late): Promise<R | Late> {
     const { clock } = this
     return this.keptAlive(

@@ -2,12 +2,12 @@ import type { Version } from '../../format/version.js'
 import type { ClusterClock } from './cluster-clock.js'
 
 /**
- * Reserves a version for a change that just failed and will be retried. Versions that this client generates later are
- * newer.
+ * Reserves a version for a deletion or invalidation that just failed and will be retried. This client's later writes
+ * get newer versions, so the retry can't undo them.
  *
- * The result is a function because the servers' time is unknown until one of them responds.
+ * The result is a function because versions use the servers' time, which is unknown until one of them responds.
  *
- * @param ahead - how far the version is ahead of the servers' time, in ms
+ * @param ahead - how far the version's timestamp is ahead of the servers' time, in ms
  */
 export function versionOfFailure(time: ClusterClock, ahead: number): () => Version {
   if (!time.isKnown) return time.versionAheadOnceKnown(ahead)

@@ -31,13 +31,14 @@ export const LARGE_RECORD = 32 * 1024
 /** The TTL of a large record's temporary key, in ms, in case the script that moves it into place never runs. */
 const WAITING_TTL = 5000
 /**
- * The retry limit for a fenced write, such as a loaded value. The script rejects the write if one of its tag or
- * namespace markers has changed since the preceding read. The `Fence` then *reviews* the change, and the write is
- * retried if the change was harmless. Beyond this limit, the write is treated as invalidated.
+ * The retry limit for a write that depends on an earlier read, such as caching a loaded value. The script rejects such
+ * a write if it may have been invalidated since the read. The client then examines the invalidation, and retries if
+ * it's irrelevant, such as a `deleteByPrefix` with another prefix. Beyond this limit, the write is treated as
+ * invalidated.
  */
 const MAX_REVIEWS = 5
 const ANSWERS: ReadonlySet<number> = new Set(Object.values(Answer))
-/** For a `deleteByPrefix`, the script returns the call's sequence number in the prefix log as an 8-byte double. */
+/** The size of the sequence number (a double) that the script returns when it logs a `deleteByPrefix` call. */
 const NUMBER_BYTES = 8
 
 export function planSettingsFor(server: RemoteServer, isAtomic: boolean, rules: PlanRules): PlanSettings {
@@ -61,8 +62,11 @@ export function applyMovingLarge(
 }
 
 /**
- * Sends the writes in one script call. Sends a write again if its fence finds an invalidation harmless, if the script
- * could not move a large record from its temporary key, or if the script answers `Answer.full`.
+ * Sends the writes in one script call, and resends a write in three cases:
+ *
+ * - It was rejected because of an invalidation that turns out not to affect it.
+ * - The script couldn't rename a large record from its temporary key.
+ * - The script skipped it because the server is out of memory.
  */
 export async function applyTogether(
   server: RemoteServer,
@@ -82,8 +86,8 @@ export async function applyTogether(
   const answer = await server.runScript(APPLY, plan.keys, plan.args, options, options.onSlow)
   if (answer.error !== undefined) {
     if (!isMoved || isTransient(answer.error)) return answer
-    // The script could not move the records, so they are sent inside the script from now on. This happens on a
-    // `CacheNode`, and on a server that evicts the temporary keys or forbids RENAME.
+    // The script couldn't rename the records from their temporary keys, so pass records as script arguments from now
+    // on. This happens on a `CacheNode`, and on a server that evicts the temporary keys or forbids RENAME.
     server.canMove = false
     return applyTogether(server, writes, options, rules)
   }
@@ -107,10 +111,10 @@ export async function applyTogether(
 }
 
 /**
- * Returns the markers in a script's reply, which follow the answers to its steps. Returns `undefined` if the reply does
- * not fit the plan.
+ * Extracts the invalidation metadata of tags and namespaces (their markers) from a script's reply. The reply has one
+ * result per operation, followed by the markers. Returns `undefined` if it's malformed.
  *
- * @param answers - the number of steps
+ * @param answers - the number of operations that were sent
  */
 export function markersIn(reply: Reply, answers: number, plan: Plan): Markers | undefined {
   if (!Array.isArray(reply) || reply.length !== answers + plan.markers.length) return undefined
@@ -120,7 +124,9 @@ export function markersIn(reply: Reply, answers: number, plan: Plan): Markers | 
   return new Map(plan.markers.map((key, i) => [key, decodeMarker(markers[i]!)]))
 }
 
-/** Whether `item` is a valid script result for a single step. */
+/**
+ * Whether `item` is a valid result for one of the script's operations: a sequence number, a version, or a status code.
+ */
 function isAnswer(item: Reply): boolean {
   if (item instanceof Uint8Array) return item.length === NUMBER_BYTES || item.length >= VERSION_BYTES
   return ANSWERS.has(Number(item))

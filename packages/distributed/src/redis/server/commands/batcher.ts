@@ -20,8 +20,8 @@ export interface BatchSender<Handler> {
 }
 
 /**
- * A batch has at most 256 keys, 1,024 markers and 256 KiB of records, unless a single item is larger. A larger command
- * would delay the server's other clients.
+ * A batch is limited to 256 entry keys, 1,024 tag metadata keys (markers), and 256 KiB of records, unless a single item
+ * is larger. A larger command would delay the server's other clients.
  */
 export const MAX_KEYS = 256
 const MAX_MARKERS = 1024
@@ -55,8 +55,8 @@ export class Batcher<Handler extends PendingWrite> {
   addWrite(handler: Handler): void {
     this.#writes.push(handler)
     this.#schedule()
-    // Fenced writes, such as loaded values, aren't sent early. Loads that finish together have already encoded their
-    // values, so there's no work left to overlap, and sending early would only add a script call.
+    // Sending a batch early lets the server work while this client encodes more values. That doesn't help loaded values
+    // (writes with a `fence`): loads that finish together are already encoded, so it would only add a script call.
     if (this.#writes.length === EARLY_BATCH && handler.write.fence === undefined) this.#sendIfIdle()
   }
 
@@ -107,7 +107,7 @@ const WRITES: Batching<PendingWrite> = {
   areAlike: ({ write: a }, { write: b }) =>
     a.envelope[0] === b.envelope[0] &&
     a.envelope.length >= LARGE_RECORD === b.envelope.length >= LARGE_RECORD &&
-    // The actions numbered above `expire` (prefix logs, restart checks, and sweeps) are batched separately.
+    // Actions numbered above `expire` only maintain the cache's metadata, and don't share a batch with ordinary writes.
     a.action > Action.expire === b.action > Action.expire &&
     // Removals are batched separately, because once a script has run a DEL, a server that's out of memory accepts all
     // of the script's remaining writes.
@@ -117,8 +117,8 @@ const WRITES: Batching<PendingWrite> = {
 }
 
 /**
- * Splits items into batches of bounded size, in their order. The items of a batch are alike, and have about the same
- * deadline.
+ * Splits items into batches of bounded size, preserving their order. Items share a batch only if they pass `areAlike`
+ * and have about the same deadline.
  */
 function inBatches<Item extends Timed>(
   items: readonly Item[],

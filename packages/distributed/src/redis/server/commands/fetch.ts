@@ -1,6 +1,6 @@
 /**
- * Strategies for reading records and their invalidation markers from one server. The `Layout` chooses which one to use.
- * Reads of the same key share one fetch.
+ * Strategies for reading records from one server together with their *markers*, the keys that record when each tag or
+ * namespace was last invalidated. The `Layout` chooses the strategy. Reads of the same key share one fetch.
  */
 import type { CacheError } from '@mtaio/exceptions'
 import type { Markers } from '../../format/marker.js'
@@ -13,11 +13,13 @@ import type { RemoteServer } from '../remote-server.js'
 export interface Fetched {
   /** The record or its beginning, as a view of a larger buffer; `null` if the server has none. */
   readonly bytes: Uint8Array | null
-  /** The invalidation markers that were fetched, possibly including those of other reads in the batch. */
+  /**
+   * The invalidation metadata of tags and namespaces, by key. It may include keys fetched for other reads in the batch.
+   */
   readonly markers: Markers
   /**
-   * Whether the record and its markers were read atomically. If not, a marker that appears missing may have been
-   * created in between.
+   * Whether one command read both the record and `markers`. If not, a concurrent write may have created a marker
+   * between the commands, so one that appears missing may exist.
    */
   readonly isAtomic: boolean
   /** The error that prevented reading markers from another hash slot, if any. */
@@ -25,11 +27,11 @@ export interface Fetched {
 }
 
 export interface Fetch {
-  /** The record's key, or `undefined` to read only markers. */
+  /** The record's key, or `undefined` to read only tag or namespace metadata. */
   readonly key: string | undefined
   /** How many leading bytes of the record to read, or 0 for the whole record. */
   readonly headBytes: number
-  /** The keys of the invalidation markers that apply to every entry in the namespace. */
+  /** The keys that record when the entry's namespace and its ancestors were last invalidated. */
   readonly markerKeys: readonly string[]
   readonly moreKeys: readonly string[]
   readonly deadline: number
@@ -42,7 +44,7 @@ export interface Fetch {
 /** Receives each fetch's outcome, and is responsible for calling its `onFetched` or `onReadError`. */
 export type Deliver = (fetch: Fetch, outcome: Fetched | CacheError) => void
 
-/** Reads all records and their markers atomically with one MGET. */
+/** Reads all records, and the invalidation metadata of their tags and namespaces, atomically with one MGET. */
 export function fetchTogether(
   server: RemoteServer,
   format: RecordFormat,
@@ -81,7 +83,7 @@ export function fetchTogether(
   server.send(command, { deadline, isSplittable: true }, { onReply, onError, onSlow, onShortValues })
 }
 
-/** Reads only the start of each record, using one GETRANGE per record and one MGET for the markers. */
+/** Reads only the start of each record, using one GETRANGE per record and one MGET for the invalidation metadata. */
 export function fetchHeads(
   server: RemoteServer,
   format: RecordFormat,
@@ -138,7 +140,10 @@ export function markersInReply(
   return values instanceof Error ? values : format.decodeMarkers(keys, values)
 }
 
-/** Returns the distinct marker keys of a batch. The fetches usually share one array, which is then reused. */
+/**
+ * Returns the distinct tag and namespace metadata keys that a batch needs. If all fetches share one array of keys, as
+ * is usual, it's returned without copying.
+ */
 function markerKeysOf(fetches: readonly Fetch[]): readonly string[] {
   const first = fetches[0]!.markerKeys
   if (fetches.every(({ markerKeys, moreKeys }) => markerKeys === first && moreKeys.length === 0)) return first

@@ -1,9 +1,9 @@
 /**
  * Small JSON documents that multiple clients update on one server using compare-and-swap.
  *
- * A document is encoded as a tombstone followed by JSON. This lets the `APPLY` script compare its version and store it
- * even when the server is out of memory. It also works on older embedded servers, which couldn't run a dedicated
- * script.
+ * A document is stored as a tombstone record with the JSON appended, so that it can use the ordinary write script
+ * (`APPLY`). That script already compares versions, and stores tombstones even when the server is out of memory. A
+ * dedicated script wouldn't work on older embedded servers, which only run scripts that they know.
  */
 import type { CacheError } from '@mtaio/exceptions'
 import { DELETION, encodeRecord, hasVersion, STAMPS_AT, VERSION_AT } from '../../format/envelope.js'

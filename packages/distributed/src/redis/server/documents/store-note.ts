@@ -4,8 +4,8 @@ import type { Replica } from '../replica.js'
 import { changeDocument } from './documents.js'
 
 /**
- * Stores a note (which tells other clients that a server has missed changes) or its receipt, unless the server already
- * has that revision or a later one. Resolves to an error on failure.
+ * Stores a *note*, which tells other clients that a server has missed writes, or a *receipt*, which marks a note as
+ * resolved. Does nothing if the same or a later revision is already stored. Resolves to an error on failure.
  */
 export function storeNote(server: Replica, note: Note): Promise<CacheError | undefined> {
   const { root, time, random } = server.deps

@@ -11,7 +11,10 @@ import type { ClusterClock } from '../clock/cluster-clock.js'
 const IDLE = 30_000
 
 export class IdleConnections {
-  /** The time of the last answer, by `ClusterClock.elapsed`, for each master of a Redis Cluster. Other servers have the key `undefined`. */
+  /**
+   * When each Redis Cluster master last responded, by `ClusterClock.elapsed`. Outside a cluster, the map's only key is
+   * `undefined`.
+   */
   readonly #answeredAt = new Map<string | undefined, number>()
   /** The time of the first response, used as the default for masters that aren't in `#answeredAt` yet. */
   #firstAnswerAt: number | undefined

@@ -1,10 +1,9 @@
 /**
- * The in-memory retry queue for one server. It holds the deletions and invalidations that the server missed, and
- * removals of values that were overwritten. Until they're delivered, this client doesn't read the affected keys from
- * that server, which would return stale data.
+ * The in-memory retry queue for one server. It holds the deletions and invalidations that the server missed. Until
+ * they're delivered, this client doesn't read the affected keys from that server, which would return stale data.
  *
- * A queued write never contains a value, because by the time it's delivered, the value may have been invalidated and
- * the marker that recorded the invalidation may be gone.
+ * A missed `set` is queued as a removal of the previous value. Delivering the new value late would be unsafe, because
+ * it may have been invalidated by then, and servers only remember invalidations for a limited time.
  */
 import type { CacheError } from '@mtaio/exceptions'
 import { MAX_MISSED_WRITES } from '../../../store/overflow.js'
@@ -13,11 +12,10 @@ import { compareVersions, type Version } from '../../format/version.js'
 import { concernsCommand, isTransient } from '../../transport/errors.js'
 
 /**
- * Kinds of queued writes that can't be ordered by version against other writes to the same key, and so are kept
- * separately:
+ * The queue normally keeps only the newest write for each key. These kinds of writes (*lanes*) can't be compared with
+ * others by version, so it keeps one of each as well:
  *
- * - `'failed'`: a deletion that reached no server. It gets its version when it's sent, and may leave some values that
- *   are older than a later write.
+ * - `'failed'`: a deletion that reached no server. It has no version until it's sent.
  * - `'conditional'`: removes the record only if it has a specific version, for example to roll back a loaded value.
  */
 const LANES = ['failed', 'conditional'] as const
@@ -32,34 +30,35 @@ export interface MissedWrite {
   readonly lane?: (typeof LANES)[number] | undefined
   readonly version?: Version | undefined
   /**
-   * Set on a failed invalidation, which has no `version` yet. It supersedes writes with the same `id` up to the
-   * returned version.
+   * For a failed invalidation, which has no `version` until it's sent, returns the highest version that it covers. A
+   * write with the same `id` and a lower version is redundant and isn't queued.
    */
   readonly coversUpTo?: (() => Version) | undefined
   /**
-   * When a scan-based deletion was called, in ms on the machine's monotonic clock. The scan keeps entries that were
-   * stored later.
+   * For `deleteByPrefix`, when the call started, in ms on the machine's monotonic clock. The retry keeps entries that
+   * were stored later.
    */
   readonly beganAt?: number | undefined
-  /**
-   * The namespace that this write removes entries from. Needed if `id` isn't an entry key or an invalidation signal
-   * key, which identify their namespace.
-   */
+  /** The namespace that this write removes entries from. Only needed if the namespace can't be parsed from `id`. */
   readonly space?: KeySpace | undefined
-  /** The key of the tag or namespace marker that this write updates. Reads that fetch it are blocked until delivery. */
+  /**
+   * For an invalidation, the metadata key of its tag or namespace. Reads that fetch that key are blocked until
+   * delivery.
+   */
   readonly marker?: string | undefined
   /**
-   * Tests whether this write affects a key. Used by the few multi-key writes that don't correspond to a single marker.
+   * For a write that affects many keys, such as `deleteByPrefix`, tests whether reads of `key` must wait for its
+   * delivery.
    */
   readonly concerns?: ((key: string) => boolean) | undefined
   /**
-   * True if this write invalidates parent entries (`inheritTags`). They could be rebuilt from stale child entries, so
-   * the write stays queued until it has been sent after the other writes arrived.
+   * True if this write must be delivered after all others, because it invalidates entries that are built from other
+   * entries (`inheritTags`). Otherwise, they could be rebuilt from stale entries whose deletions are still queued.
    */
   readonly isLast?: boolean | undefined
   /**
-   * True if this write covers everything stored up to the moment it's sent. It therefore supersedes a later write with
-   * the same `id`, unless that one also has this flag.
+   * True if this invalidation takes its cutoff time when it's sent rather than when it's queued. It then also covers
+   * any write with the same `id` that's queued later, so only another write with this flag replaces it.
    */
   readonly isDatedWhenSent?: boolean | undefined
   /** Attempts to deliver the write. Resolves to an error on failure. */
@@ -80,7 +79,7 @@ export interface AbsentServer {
   probeSoon(): void
   /** Schedules a ping after a delivery failed with `error`. */
   probeAfter(error: CacheError): void
-  /** Called when all writes have arrived. */
+  /** Called when all queued writes have been delivered. */
   onDelivered?(): void
   /**
    * Returns a promise if delivery must wait for setup, such as fetching the server's time. The promise resolves to an
@@ -96,13 +95,13 @@ export interface AbsentServer {
 }
 
 export class MissedWrites {
-  /** Why the last delivery has failed. */
+  /** The error from the last delivery attempt, if it failed. */
   failure: CacheError | undefined
   /** Increases with each delivered batch until a write fails, so that callers can detect a stalled delivery. */
   progress = 0
   /** The queued writes, keyed by lane and ID (see `placeOf`). */
   readonly #writes = new Map<string, MissedWrite>()
-  /** The number of queued writes per marker key. */
+  /** The number of queued invalidations for each tag or namespace, by its metadata key. */
   readonly #markers = new Map<string, number>()
   readonly #wide = new Set<MissedWrite>()
   /** How many writes have `isLast`. */
@@ -141,7 +140,9 @@ export class MissedWrites {
     return this.#writes.size > this.#lastCount
   }
 
-  /** Whether a queued write affects the key or any of these markers, in which case a read must wait. */
+  /**
+   * Whether a read must wait because a queued write affects its key or its tag and namespace metadata keys (`markers`).
+   */
   concern(key: string | undefined, markers: readonly string[]): boolean {
     if (this.#markers.size > 0 && markers.some((marker) => this.#markers.has(marker))) return true
     if (key === undefined) return false
@@ -150,20 +151,18 @@ export class MissedWrites {
   }
 
   /**
-   * Queues a write. It may replace a queued write only if it removes everything that the queued one would. Call order
-   * doesn't establish that, because writes are queued when they fail, and an older write can fail after a newer one.
-   * For two writes with the same `id`:
+   * Queues a write. If one with the same `id` and `lane` is already queued, only the one that removes more is kept.
+   * That isn't always the new one, because an older write can fail after a newer one.
    *
-   * 1. Both are kept if their lanes differ.
-   * 2. The queued one wins if it's newer by `version`, `coversUpTo`, or `beganAt`, or if it's the only one with
-   *    `isDatedWhenSent`.
-   * 3. Otherwise, the new one wins. A write with neither `version` nor `beganAt` must therefore cover everything stored
-   *    before this call.
+   * The queued write is kept if it's newer by `version`, `coversUpTo`, or `beganAt`, or if only it has
+   * `isDatedWhenSent`. Otherwise, the new write replaces it. A write with neither `version` nor `beganAt` must
+   * therefore cover everything stored before this call.
    */
   add(write: MissedWrite): void {
     const present = this.#writes.get(placeOf(write))
     if (present !== undefined && isNewer(present, write)) return
-    // Queue a copy of the existing write, so that it's sent again even if it's already in flight.
+    // The queued write covers the new one only if it's sent from now on, but it may already be in flight. Replace it
+    // with a copy, so that it's sent again.
     if (present?.isDatedWhenSent && !write.isDatedWhenSent) return this.add({ ...present })
     if (present !== undefined) this.remove(present)
     this.#writes.set(placeOf(write), write)
@@ -245,8 +244,8 @@ export class MissedWrites {
 
   async #send(write: MissedWrite): Promise<CacheError | undefined> {
     if (this.#writes.get(placeOf(write)) !== write) return undefined
-    // Send an `isLast` write even if other writes are pending, to invalidate the parents of child entries that are
-    // already gone. It stays queued and is sent again at the end.
+    // An `isLast` write invalidates entries built from other entries, and must follow all other writes. Those may be
+    // stuck, so send it once now to remove what it can, and keep it queued to be sent again at the end.
     const isEarly = write.isLast && this.hasEarlierWrites
     if (isEarly && this.#arrivedEarly.has(write)) return undefined
     this.#lastAttempts.set(write, ++this.#attempts)

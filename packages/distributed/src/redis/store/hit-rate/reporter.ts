@@ -18,7 +18,10 @@ export interface Counts {
 /** The minimum time between two reports, ms. */
 export const REPORT_INTERVAL = 2000
 const JITTER = 500
-/** With fewer reads than this, a report waits for `SLOW_INTERVAL`: its two commands should be a small part of the traffic. */
+/**
+ * With fewer reads than this, reporting is delayed for up to `SLOW_INTERVAL`, so that a report's GET and SET remain a
+ * small fraction of the traffic.
+ */
 export const MIN_READS = 50
 /**
  * The reporting interval when traffic is low, in ms. It also applies after a report is rejected or `MAX_REPORTS` is
@@ -41,7 +44,11 @@ export class HitReporter {
     private readonly countsOf: () => Iterable<Counts>,
   ) {}
 
-  /** Costs one comparison unless a report is due. @param now - ms on the monotonic clock */
+  /**
+   * Sends a report if one is due. It's cheap enough to run on every cache operation.
+   *
+   * @param now - the current time, in ms on the monotonic clock
+   */
   onCall(now: number): void {
     if (now >= this.#dueAt) this.#reportIfWorthIt(now)
   }

@@ -22,8 +22,8 @@ export class ReportingStore extends RedisStore {
   }
 
   /**
-   * Also triggers reports from the change feed's periodic checks. Near cache hits never reach the store, but those
-   * checks run for as long as the near cache is in use.
+   * Subscribes a near cache to changes, and also reports the hit rate whenever it checks that subscription. Otherwise,
+   * a client that serves every read from its near cache would never call the store, and so never report.
    */
   override watch(listener: ChangeListener): ChangeFeed {
     const feed = super.watch(listener)

@@ -19,9 +19,7 @@ export interface HitReport {
 
 /** The maximum number of clients that report. With more clients, the hit rate is based on a sample. */
 export const MAX_REPORTS = 64
-/**
- * The bounds on how long a report stays valid, in ms. Within them, it expires when the client's next report is overdue.
- */
+/** A report stays valid for 1.5 times the period that it covers, clamped to this range, in ms. */
 export const REPORT_LIFE = { min: 10_000, max: 90_000 }
 
 export function reportsKeyOf(root: string): string {
