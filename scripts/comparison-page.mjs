@@ -44,7 +44,10 @@ function behaviourTable() {
       'Version',
       ...shown.map(({ library, version }) => (/^(TTL|Distributed)Cache$/.test(library) ? 'current' : version)),
     ],
-    ...Object.entries(ROWS).map(([probe, title]) => [title, ...shown.map(({ cells }) => cells[probe])]),
+    ...Object.entries(ROWS).map(([probe, title]) => [
+      title,
+      ...shown.map(({ cells }) => cells[probe].replace('; answers ', '; returns ')),
+    ]),
   ])
 }
 

@@ -17,8 +17,8 @@ export function drillTable({ events }: DrillResults): string {
       outcome.secondsToRecover === undefined ? 'no' : `${outcome.secondsToRecover.toFixed(1)} s`,
     ]),
   )
-  const figures = ['failed', 'slow', 'logouts', 'stale', 'queries', 'recovered']
-  return markdownTable(['event', 'cache', ...figures], rows, ['left', 'left', ...figures.map(() => 'right' as const)])
+  const figures = ['Failed', 'Slow', 'Logouts', 'Stale', 'Queries', 'Recovered']
+  return markdownTable(['Event', 'Cache', ...figures], rows, ['left', 'left', ...figures.map(() => 'right' as const)])
 }
 
 export function cpuTable({ events }: DrillResults): string {
@@ -31,6 +31,6 @@ export function cpuTable({ events }: DrillResults): string {
       shown(cpu?.redis),
     ]),
   )
-  const head = ['event', 'cache', "the shop's CPU per request, µs", "Redis's, µs"]
+  const head = ['Event', 'Cache', 'App CPU per request (µs)', 'Redis CPU (µs)']
   return markdownTable(head, rows, ['left', 'left', 'right', 'right'])
 }

@@ -39,7 +39,7 @@ export function totalOf(outcomes: readonly Outcome[]): Outcome {
 }
 
 export function failoverTable({ outcomes }: FailoverResults): string {
-  const heads = ['', 'calls', 'failed', 'slowest', 'wrong reads', 'with a near cache', 'deletions that came back']
+  const heads = ['', 'Calls', 'Failed', 'Slowest', 'Stale reads', 'With a near cache', 'Lost deletes']
   const rows = Object.entries(outcomes).map(([title, outcome]) => [
     title,
     count(outcome.calls),

@@ -46,7 +46,7 @@ function summaryOf(rounds: readonly Round[]): Summary {
 }
 
 export function faultTable({ summaries }: FaultResults): string {
-  const heads = ['settings', 'faults', 'rounds', 'calls', 'failed', 'most overdue', 'slowest recovery', 'violations']
+  const heads = ['Settings', 'Failures', 'Rounds', 'Calls', 'Failed', 'Most overdue', 'Slowest recovery', 'Violations']
   const rows = summaries.map(({ profile, attack, rounds, calls, failed, lateMs, healingMs, violations }) => [
     profile,
     attack,

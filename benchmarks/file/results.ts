@@ -26,5 +26,8 @@ export function fileTable(comparison: Comparison): string {
     [bytesPerEntry, bytesAfterChurn].flatMap((bytes) => bytes?.toFixed(0) ?? []).join(' / '),
     `${(heapBytes / 2 ** 20).toFixed(1)} MiB`,
   ])
-  return markdownTable(['', ...CELLS, 'bytes on disk', 'heap'], rows)
+  return markdownTable(
+    ['', ...CELLS.map((cell) => cell.replace('sets at once', 'concurrent sets')), 'Bytes on disk', 'Heap'],
+    rows,
+  )
 }

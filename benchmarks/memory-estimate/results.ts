@@ -27,14 +27,17 @@ export function estimateTable({ estimates }: EstimateResults): string {
     each.microseconds.toFixed(1),
     each.limitedMiB.toFixed(0),
   ])
-  return markdownTable(['values', 'bytes per entry', 'estimate', 'error', 'µs per set', 'MiB at a limit of 64'], rows)
+  return markdownTable(
+    ['Values', 'Bytes per entry', 'Estimate', 'Error', 'µs per set', 'MiB used at a 64 MiB limit'],
+    rows,
+  )
 }
 
 export function estimateSummary({ estimates }: EstimateResults): string {
   const errors = Object.values(estimates).map(errorOf)
   const close = errors.filter((error) => Math.abs(error) <= 10).length
   const range = `${signed(Math.min(...errors))} to ${signed(Math.max(...errors))}`
-  return `The estimate is within 10 % for ${close} of these ${errors.length} kinds of values. Its error ranges from ${range}.`
+  return `The estimate is within 10% for ${close} of these ${errors.length} kinds of values. Its error ranges from ${range}.`
 }
 
 /** In percent. */
@@ -43,5 +46,5 @@ function errorOf({ estimate, real }: Estimate): number {
 }
 
 function signed(percent: number): string {
-  return `${percent > 0 ? '+' : ''}${percent} %`
+  return `${percent > 0 ? '+' : ''}${percent}%`
 }

@@ -49,11 +49,11 @@ export function mysqlTable({ updatedRows, servers }: MysqlResults): string {
   ]
   const update = `update of ${count(updatedRows)} rows`
   return markdownTable(
-    ['', 'target', ...Object.keys(servers)],
+    ['', 'Target', ...Object.keys(servers)],
     [
       row('server CPU per commit without a follower', '', ({ cpu }) => plainCpu(cpu)),
-      row('with a follower, relative to that', '≤ 1.3', ({ cpu }) => cpuRatio(cpu)),
-      row('hits with `db.rows`', '≥ 90 %', ({ byRow }) => percent(byRow.hitRate)),
+      row('relative CPU with a follower', '≤ 1.3', ({ cpu }) => cpuRatio(cpu)),
+      row('hits with `db.rows`', '≥ 90%', ({ byRow }) => percent(byRow.hitRate)),
       row('hits with `db.table`', '', ({ byTable }) => percent(byTable.hitRate)),
       row(`${update}: longest block`, '≤ 100 ms', ({ largeUpdate }) => duration(largeUpdate.longestBlock)),
       row(`${update}: longest lag`, '', ({ largeUpdate }) => duration(largeUpdate.longestLag)),
@@ -62,11 +62,11 @@ export function mysqlTable({ updatedRows, servers }: MysqlResults): string {
         count(otherTables.commitsPerSecond),
       ),
       row('other tables: longest lag', '< 5 s', ({ otherTables }) => duration(otherTables.longestLag)),
-      row("other tables: the follower's share of a core", '', ({ otherTables }) => percent(otherTables.shareOfCore)),
-      row('old reads after `sync()`', '0', ({ byRow, byTable, largeUpdate, otherTables }) =>
+      row('other tables: follower CPU (one core)', '', ({ otherTables }) => percent(otherTables.shareOfCore)),
+      row('stale reads after `sync()`', '0', ({ byRow, byTable, largeUpdate, otherTables }) =>
         count(byRow.oldReads + byTable.oldReads + largeUpdate.oldReads + otherTables.oldReads),
       ),
-      row('bystanders lost', '0', ({ largeUpdate, otherTables }) =>
+      row('unrelated entries lost', '0', ({ largeUpdate, otherTables }) =>
         count(largeUpdate.lostBystanders + otherTables.lostBystanders),
       ),
     ],
@@ -83,5 +83,5 @@ function cpuRatio(rounds: readonly CpuRound[]): string {
 }
 
 function percent(share: number): string {
-  return `${Math.round(share * 100)} %`
+  return `${Math.round(share * 100)}%`
 }

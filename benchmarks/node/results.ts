@@ -24,5 +24,5 @@ export function nodeTable({ comparisons }: NodeResults): string {
     ratio.median.toFixed(2),
     `${ratio.min.toFixed(2)}–${ratio.max.toFixed(2)}`,
   ])
-  return markdownTable(['command', 'pipeline', 'redis-server', 'CacheNode', 'range of the rounds'], rows)
+  return markdownTable(['Command', 'Pipeline', 'redis-server', 'CacheNode', 'Range across rounds'], rows)
 }

@@ -7,14 +7,14 @@ import { twoDigits } from '../report/numbers.js'
 
 /** Cells of the benchmark → what the page calls them. The page takes the hits of `getOrSet` from `local/memoized`. */
 const OPERATIONS = {
-  'hit Zipf': 'hit',
-  miss: 'miss',
-  update: 'update',
-  evict: 'set and evict',
-  mixed: 'reads and writes',
+  'hit Zipf': 'Hit',
+  miss: 'Miss',
+  update: 'Update',
+  evict: 'Set and evict',
+  mixed: 'Reads and writes',
   'async get': '`await get`',
   'getOrSet cold': '`getOrSet`, miss',
-  [FIRST_MISSES]: 'first misses',
+  [FIRST_MISSES]: 'First misses',
   'getOrSet mixed': '`getOrSet`, mix',
 }
 
@@ -24,5 +24,5 @@ export function localTable({ contenders, speed, million }: Results): string {
     ...Object.keys(OPERATIONS).map((cell) => (cell in cells ? twoDigits(cells[cell].ratio) : '–')),
     million[name]?.bytes?.toFixed(0) ?? '–',
   ])
-  return markdownTable(['', ...Object.values(OPERATIONS), 'bytes per entry'], rows)
+  return markdownTable(['', ...Object.values(OPERATIONS), 'Bytes per entry'], rows)
 }

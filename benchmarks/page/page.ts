@@ -110,18 +110,18 @@ function detailBlocks(stored: Stored): Blocks {
 function runTable({ local, memoized, ...others }: Stored): string {
   const inProcess = Object.entries({ local, 'local/memoized': memoized }).map(([name, { node, machine }]) => [
     `\`npm run bench -- ${name}\``,
-    `Node ${node.replace('v', '')}`,
+    `Node.js ${node.replace('v', '')}`,
     machine,
     '–',
   ])
   const rest = Object.values(others).map(({ environment: { command, versions, machine, load } }) => [
     `\`${command}\``,
     Object.entries(versions)
-      .map((pair) => pair.join(' '))
+      .map(([name, version]) => `${name === 'Node' ? 'Node.js' : name} ${version}`)
       .join(', '),
     machine,
     load.before.toFixed(1),
   ])
-  const heads = ['command', 'versions', 'machine', 'load at the start']
+  const heads = ['Command', 'Versions', 'Machine', 'Initial load average']
   return markdownTable(heads, [...inProcess, ...rest], ['left', 'left', 'left', 'right'])
 }

@@ -6,7 +6,7 @@ import { twoDigits } from '../report/numbers.js'
 /** For readers who do not know what the benchmarks call the settings of a peer. */
 const PLAIN_NAMES: Readonly<Record<string, string>> = {
   [BOUNDED_MEMOIZEE]: 'memoizee with a size limit',
-  [EXACT_REFERENCE]: 'lru-cache with an exact clock',
+  [EXACT_REFERENCE]: 'lru-cache (`ttlResolution: 0`)',
 }
 
 /** The speed of mtaio relative to each peer, by the peer's name. */
@@ -28,5 +28,5 @@ export function ratiosOf(speeds: Readonly<Record<string, { readonly ratio: numbe
 export function besideFastest(ratios: Ratios, peers: readonly string[] = Object.keys(ratios)): string {
   if (!peers.every((peer) => peer in ratios)) return '–'
   const fastest = peers.reduce((best, peer) => (ratios[peer] < ratios[best] ? peer : best))
-  return `${twoDigits(ratios[fastest])} × ${PLAIN_NAMES[fastest] ?? fastest}`
+  return `${twoDigits(ratios[fastest])}× ${PLAIN_NAMES[fastest] ?? fastest}`
 }

@@ -24,11 +24,11 @@ export function speedSummary({ local, memoized, redis }: Stored): string {
   const onServer = (operation: Operation): Ratios =>
     ratiosOf(typicalCells(redis.suites.server, operation)[0].contenders)
   const calls: Record<string, Ratios> = {
-    'in memory, a hit with tags': relativeToEachPeer(memoized, 'getOrSetTags'),
-    'in memory, a miss': { ...misses, BentoCache: misses.bentocache },
-    'on Redis, a hit': onServer('warm'),
-    'on Redis, a miss': onServer('cold'),
-    'on Redis, a write with two tags': onServer('tagged-set'),
+    'In-memory hit with tags': relativeToEachPeer(memoized, 'getOrSetTags'),
+    'In-memory miss': { ...misses, BentoCache: misses.bentocache },
+    'Redis hit': onServer('warm'),
+    'Redis miss': onServer('cold'),
+    'Redis write with two tags': onServer('tagged-set'),
   }
   const rows = Object.entries(calls).map(([title, ratios]) => [
     title,
@@ -36,18 +36,19 @@ export function speedSummary({ local, memoized, redis }: Stored): string {
     besideFastest(ratios, WITH_TAGS),
   ])
   const title = nodeTitle(local.node, memoized.node, redis.environment.versions.Node)
-  return textTable([title, 'fastest peer', 'peer with tags'], rows)
+  return textTable([`Operation (${title})`, 'vs. fastest alternative', 'vs. alternative with tags'], rows)
 }
 
-/** At which traffic cached queries pay. The figures of mtaio include the follower's queries and the triggers. */
+/** The traffic levels at which query caching pays off. mtaio's figures include the follower's queries and the triggers. */
 export function querySavings({ requests, moderateRequests, quietRequests, seconds, contenders }: ShopResults): string {
   const [cached, plain] = [contenders['`cachedDriver` in memory'], contenders['plain pg']]
   return (
-    `Query caching pays off with steady traffic. In [a shop](docs/performance.md#cached-queries) with 1% writes, the database ` +
-    `needs ${relativeCpu(cached, plain)} of its usual CPU time at ${count(requests / seconds)} requests per second, ` +
-    `${relativeCpu(cached.moderate, plain.moderate)} at ${count(moderateRequests / seconds)}, ` +
-    `and ${relativeCpu(cached.quiet, plain.quiet)} at ${count(quietRequests / seconds)} ` +
-    `(${relativeCpu(cached.unrelatedCommits, plain.unrelatedCommits)} if other tables are written constantly).`
+    `Query caching reduces database load under steady, read-heavy traffic but can increase it when traffic is low. ` +
+    `In an [online store benchmark](docs/performance.md#query-caching) with 1% writes, database CPU time ` +
+    `was ${relativeCpu(cached, plain)} of the uncached baseline at ${count(requests / seconds)} requests per second (rps), ` +
+    `${relativeCpu(cached.moderate, plain.moderate)} at ${count(moderateRequests / seconds)} rps, ` +
+    `and ${relativeCpu(cached.quiet, plain.quiet)} at ${count(quietRequests / seconds)} rps ` +
+    `(${relativeCpu(cached.unrelatedCommits, plain.unrelatedCommits)} with constant unrelated writes).`
   )
 }
 
@@ -81,12 +82,12 @@ function relativeCpu(ours: Usage, theirs: Usage): string {
 export function inProcessTable(stored: Stored): string {
   const rows = [
     ['`getOrSet`, hit', ...localHit(stored, 'getOrSet', [EXACT_REFERENCE])],
-    ['the same with a TTL and tags', ...localHit(stored, 'getOrSetTags', WITH_TAGS)],
+    ['`getOrSet`, hit with a TTL and tags', ...localHit(stored, 'getOrSetTags', WITH_TAGS)],
     ['`getOrSet`, miss', ...localLoads(stored, 'getOrSet cold')],
-    ['the first 10,000 misses of a process', ...localLoads(stored, FIRST_MISSES)],
-    ['`getOrSet`, hits and misses', ...localLoads(stored, 'getOrSet mixed')],
+    ['`getOrSet`, first 10,000 misses', ...localLoads(stored, FIRST_MISSES)],
+    ['`getOrSet`, mixed workload', ...localLoads(stored, 'getOrSet mixed')],
     ['`withCache`, hit with a string', ...localHit(stored, 'string', BOUNDED)],
-    ['the same as a method', ...localHit(stored, 'method', BOUNDED)],
+    ['`withCache`, hit on a method', ...localHit(stored, 'method', BOUNDED)],
     ['`withCache`, hit with a query object', ...localHit(stored, 'query', BOUNDED)],
   ]
   return textTable(memoryHeads(stored), rows)
@@ -100,7 +101,7 @@ export function oneServerTable(stored: Stored): string {
     const serverCpu = [contenders.mtaio, contenders.ioredis].map((each) => `${each.serverMicroseconds.toFixed(0)} µs`)
     return [OPERATION_TITLES[operation], ...onRedis(stored, operation), ...serverCpu]
   })
-  return textTable([...redisHeads(stored), "Redis's CPU per call", 'with ioredis'], rows)
+  return textTable([...redisHeads(stored), 'Redis CPU per call', 'Redis CPU with ioredis'], rows)
 }
 
 export function copiesTable({ redis: { suites } }: Stored): string {
@@ -113,7 +114,7 @@ export function copiesTable({ redis: { suites } }: Stored): string {
       ...[cell, threeCopies[index]].map(({ contenders }) => `${count(contenders.mtaio.callsPerSecond)}/s`),
     ])
   })
-  return markdownTable(['', 'in flight', 'two copies, one is read', 'three copies, two are read'], rows)
+  return markdownTable(['', 'In flight', 'Two replicas, read one', 'Three replicas, read two'], rows)
 }
 
 function textTable(heads: readonly string[], rows: readonly string[][]): string {
@@ -122,12 +123,22 @@ function textTable(heads: readonly string[], rows: readonly string[][]): string 
 }
 
 function memoryHeads({ local, memoized }: Stored): string[] {
-  return [`in memory, ${nodeTitle(local.node, memoized.node)}`, 'fastest peer', 'fastest that does the same job']
+  return [
+    `Operation (${nodeTitle(local.node, memoized.node)})`,
+    'vs. fastest alternative',
+    'vs. fastest comparable alternative',
+  ]
 }
 
 function redisHeads({ redis }: Stored): string[] {
-  const title = `on Redis, ${nodeTitle(redis.environment.versions.Node)}`
-  return [title, 'fastest peer', 'fastest, 64 at once', 'same job', 'same job, 64 at once']
+  const title = `Operation (${nodeTitle(redis.environment.versions.Node)})`
+  return [
+    title,
+    'vs. fastest alternative',
+    'vs. fastest (64 in flight)',
+    'vs. comparable',
+    'vs. comparable (64 in flight)',
+  ]
 }
 
 /** Returns the cell with one call in flight, and then that with many. */

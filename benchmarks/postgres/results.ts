@@ -66,9 +66,9 @@ export function postgresParagraphs(results: PostgresResults): string[] {
 
 export function followerSummary({ hitRate, idle, busy }: PostgresResults): string {
   return (
-    `With 1 % writes, tags by row give ${percent(hitRate.row)} hits, and tags by table ${percent(hitRate.table)}. ` +
-    `An idle follower of ${FOLLOWED_TABLES} tables costs the database ${percent(idle, 2)} of a core, ` +
-    `and ${percent(busy, 2)} while others commit ${COMMITS_PER_SECOND} changes per second to them.`
+    `With 1% writes, the hit rate is ${percent(hitRate.row)} with row tags and ${percent(hitRate.table)} with table tags. ` +
+    `Polling ${FOLLOWED_TABLES} idle tables costs the database ${percent(idle, 2)} of a core, ` +
+    `or ${percent(busy, 2)} when they receive ${COMMITS_PER_SECOND} changes per second.`
   )
 }
 
@@ -85,13 +85,7 @@ export function stalenessTable(staleness: PostgresResults['staleness']): string 
     const delay = isComplete ? [0.5, 1].map((share) => duration(quantile(sorted, share))).join(' / ') : ''
     return [name, missed(own), missed(foreign), stale(own, foreign), afterSync ? stale(afterSync) : '', delay]
   })
-  const heads = [
-    'own writes missed',
-    "others' writes missed",
-    'stale reads',
-    'after `sync()`',
-    'delay: median / longest',
-  ]
+  const heads = ['Own writes missed', 'External writes missed', 'Stale reads', 'After `sync()`', 'Delay (median / max)']
   return markdownTable(['', ...heads], rows)
 }
 
@@ -101,20 +95,20 @@ export function writerTable(writers: readonly WriterRounds[]): string {
     const disk = flushDelay === 0 ? 'the local disk' : `${flushDelay} ms more per flush`
     return [disk, `${count(spreadOf(plain)!.median)}/s`, median.toFixed(2), `${min.toFixed(2)}–${max.toFixed(2)}`]
   })
-  return markdownTable([`${WRITERS} writers`, 'commits without triggers', 'followed', 'range of the rounds'], rows)
+  return markdownTable([`${WRITERS} writers`, 'Commits without triggers', 'With triggers', 'Range across rounds'], rows)
 }
 
 export function statementCpuTable({ plain, followed }: StatementCpu): string {
   const rounds = {
     'without triggers': plain,
-    followed,
+    'with triggers': followed,
     'added by the triggers': followed.map((ms, round) => ms - plain[round]),
   }
   const rows = Object.entries(rounds).map(([name, times]) => {
     const { median, min, max } = spreadOf(times)!
     return [name, `${median.toFixed(2)} ms`, `${min.toFixed(2)}–${max.toFixed(2)} ms`]
   })
-  return markdownTable(['a one-row update', 'CPU time per statement', 'range of the rounds'], rows)
+  return markdownTable(['Single-row update', 'CPU time per statement', 'Range across rounds'], rows)
 }
 
 export function backlogTable(backlogs: readonly Backlog[]): string {
@@ -124,9 +118,9 @@ export function backlogTable(backlogs: readonly Backlog[]): string {
     bytes(each.heapBytes),
     count(each.tags),
   ])
-  return markdownTable(['backlog of statements', 'worked off in', 'heap', 'tags invalidated'], rows)
+  return markdownTable(['Backlog (statements)', 'Processing time', 'Heap', 'Tags invalidated'], rows)
 }
 
 function percent(share: number, decimals = 0): string {
-  return `${(100 * share).toFixed(decimals)} %`
+  return `${(100 * share).toFixed(decimals)}%`
 }

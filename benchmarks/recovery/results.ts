@@ -23,14 +23,14 @@ export interface RecoveryResults {
 export function recoveryTable({ recoveries }: RecoveryResults): string {
   const heads = [
     '',
-    'entries',
-    'time',
-    'commands per entry',
-    'client CPU per entry',
-    "server's extra memory",
-    'failed calls',
-    'old values',
-    'bystanders lost',
+    'Entries',
+    'Time',
+    'Commands per entry',
+    'Client CPU per entry',
+    'Extra server memory',
+    'Failed calls',
+    'Stale values',
+    'Unrelated entries lost',
   ]
   const rows = recoveries.map((each) => [
     each.title,

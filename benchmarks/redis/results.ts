@@ -66,7 +66,7 @@ export function speedTable(cells: readonly Cell[]): string {
     ]
   })
   const sizes = [...new Set(cells.map(({ size }) => bytes(size)))].join(' / ')
-  return markdownTable([sizes, 'in flight', `${baseline}, 1,000 calls/s`, ...others], rows)
+  return markdownTable([sizes, 'In flight', `${baseline}, 1,000 calls/s`, ...others], rows)
 }
 
 /** Groups the cells that differ in size only. */
@@ -91,13 +91,13 @@ export function hitTable({ contenders }: Cell): string {
     count(1e9 / each.callsPerSecond),
     ratioOf(each),
   ])
-  return markdownTable(['', 'ns per call', 'relative speed'], rows)
+  return markdownTable(['', 'ns per call', 'Relative speed'], rows)
 }
 
 export function entrySizeTable(sizes: readonly EntrySize[]): string {
   const labels = Object.values(WEIGHED)
   const rows = sizes.map((row) => [bytes(row.size), ...labels.map((label) => count(row.bytes[label]))])
-  return markdownTable(['value as JSON', ...labels], rows)
+  return markdownTable(['Value size as JSON', ...labels], rows)
 }
 
 export function ratioOf({ ratio, q1, q3 }: Measurement): string {
@@ -116,5 +116,5 @@ function tableOf(cells: readonly Cell[], show: (measurement: Measurement) => str
     String(inFlight),
     ...labels.map((label) => (label in contenders ? show(contenders[label]) : '–')),
   ])
-  return markdownTable(['', 'value', 'in flight', ...labels], rows)
+  return markdownTable(['', 'Value', 'In flight', ...labels], rows)
 }

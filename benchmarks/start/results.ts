@@ -18,7 +18,7 @@ export interface StartResults {
 
 export function startTable({ rows }: StartResults, nodeVersion: string): string {
   return markdownTable(
-    [nodeTitle(nodeVersion), 'mtaio, ms', 'peer', 'peer, ms'],
+    [nodeTitle(nodeVersion), 'mtaio (ms)', 'Alternative', 'Alternative (ms)'],
     rows.map(({ title, loader, peer, ms, peerMs }) => [
       `${title}, \`${loader}\``,
       ms.toFixed(0),

@@ -18,14 +18,14 @@ export interface TagResults {
 
 export function tagTable({ stages }: TagResults): string {
   const heads = [
-    'tags',
+    'Tags',
     'TTL',
-    'when',
-    'server',
-    'of that, markers',
-    'client',
-    'keys without a TTL',
-    'longest TTL of a marker',
+    'Stage',
+    'Server',
+    'Markers (included)',
+    'Client',
+    'Keys without a TTL',
+    'Longest marker TTL',
   ]
   const rows = stages.map((each) => [
     count(each.tags),

@@ -66,11 +66,11 @@ const CALL_TITLES = {
   near: 'a hit in a near cache',
   redis: 'a hit on Redis alone',
   bypass: 'bypassed',
-  plainInText: 'plain pg, values in the text',
-  bypassInText: 'bypassed, values in the text',
+  plainInText: 'plain pg, inline values',
+  bypassInText: 'bypassed, inline values',
   scoped: 'a hit in a scope',
   outside: 'outside of a scope',
-  outsideInText: 'outside, values in the text',
+  outsideInText: 'outside, inline values',
   outsideThenHit: 'outside, and then a hit',
 } as const
 
@@ -97,12 +97,12 @@ export function shopTable({ seconds, requests, contenders }: ShopResults): strin
   ])
   const heads = [
     `${count(requests)} requests in ${seconds} s`,
-    'queries',
-    "of these, the follower's",
-    "database's CPU",
-    'page: median / p99',
-    'old pages',
-    'oldest',
+    'Queries',
+    'CDC queries (included)',
+    'Database CPU',
+    'Latency (median / p99)',
+    'Stale pages',
+    'Max staleness',
   ]
   return markdownTable(heads, rows)
 }
@@ -120,10 +120,10 @@ export function quietTable({ seconds, moderateRequests, quietRequests, contender
   const rates = [moderateRequests, quietRequests].map((requests) => `${count(requests / seconds)} requests per second`)
   return markdownTable(
     [
-      `queries / database's CPU in ${seconds} s`,
+      `Queries / database CPU in ${seconds} s`,
       ...rates,
       `${count(quietRequests / seconds)}, with unrelated commits`,
-      'idle',
+      'Idle',
     ],
     rows,
   )
@@ -141,12 +141,12 @@ export function callTable(calls: QueryResults['calls']): string {
       `${count(roundTrips)} in ${count(total)} calls`,
     ]
   })
-  return markdownTable(['one row by its key', 'time', 'relative to plain pg', 'target', 'queries'], rows)
+  return markdownTable(['Primary key lookup', 'Time', 'Relative to plain pg', 'Target', 'Queries'], rows)
 }
 
 export function memorySummary([few, many]: QueryResults['memory']): string {
   return (
-    `Outside of the cache, a process has grown by ${bytes(few.bytes)} after ${count(few.texts)} distinct texts, ` +
+    `Excluding the cache itself, the process grew by ${bytes(few.bytes)} after ${count(few.texts)} distinct SQL strings ` +
     `and by ${bytes(many.bytes)} after ${count(many.texts)}.`
   )
 }
