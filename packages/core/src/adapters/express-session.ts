@@ -68,8 +68,8 @@ export class SessionStore extends Store {
    */
   readonly #sightings = new TTLCache<Sighting<string>>({ maxSize: 1000, defaultTtl: '10s' }).sync
   /**
-   * Whether to remember each session read so that renewal can skip a second read. It's off with a near cache, because
-   * such reads would bypass it, and a near cache hit needs no round trip at all.
+   * Whether to remember each session that's read, so that renewing it can skip a second read. It's off with a near
+   * cache, because a remembered read must come from the server, whereas a near cache hit needs no round trip at all.
    */
   readonly #usesSightings: boolean
   /**

@@ -168,7 +168,8 @@ export class NestThrottlerStorage {
     const isCounted = ttl > 0 || (limit < 1 && blockDuration > 0)
     const count = (isCounted && (await this.#unlessDown(addTo(this.#counts, name, 1, ttl)))) || first
     const timeToExpire = Math.ceil(count.ttl)
-    // Match Nest's built-in storage, which rounds a fractional limit down if `blockDuration` is set, and up otherwise.
+    // Match Nest's built-in storage, which rounds a fractional limit down if `blockDuration` is positive, and up
+    // otherwise.
     const allowed = blockDuration > 0 ? Math.floor(limit) : Math.ceil(limit)
     if (count.value <= allowed) return { totalHits: count.value, timeToExpire, isBlocked: false, timeToBlockExpire: 0 }
 

@@ -17,14 +17,17 @@ import { callSafely } from './events.js'
 
 const CALLBACKS_PER_TURN = 100_000
 /**
- * How many additional callbacks may run before they're considered an endless loop. It's lower than `CALLBACKS_PER_TURN`
- * for the case where two caches' callbacks trigger each other: this cache must detect the loop before the other one
- * postpones its callbacks, which would make the loop appear to end.
+ * How many callbacks, beyond those already queued, may run during the check for an endless loop. If the queue is no
+ * shorter by then, they're considered a loop.
+ *
+ * It's lower than `CALLBACKS_PER_TURN` for the case where two caches' callbacks trigger each other: this cache must
+ * detect the loop before the other one postpones its callbacks, which would make the loop appear to end.
  */
 const CALLBACKS_PER_ISOLATED_TURN = 90_000
 /**
- * Async cache operations pause once this many callbacks are queued. Pausing for even one would also pause the writes of
- * an endless `onEvicted` loop, so the loop might never run long enough to be detected.
+ * Async cache operations pause once this many callbacks are waiting for a later event loop turn. If a single waiting
+ * callback were enough, an endless `onEvicted` loop would pause its own writes, and might never run long enough to be
+ * detected.
  */
 const MAX_BACKLOG = 1000
 /** How long `flush` waits, in milliseconds. Without a limit, a callback that awaits `flush` would deadlock. */

@@ -5,9 +5,9 @@
 import { CacheClosedError } from '@mtaio/exceptions'
 
 /**
- * Normally, a namespace and its statistics stay in memory until the application closes it. With more than this many
- * namespaces, the application is probably creating one per request, so new ones are closed automatically when they're
- * garbage-collected.
+ * Normally, an unclosed `namespace()` result keeps its namespace and statistics in memory. With more than this many
+ * namespaces, the application is probably creating one per request, so new results are closed automatically when
+ * they're garbage-collected.
  */
 const MAX_KEPT_NAMESPACES = 1000
 

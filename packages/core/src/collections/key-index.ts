@@ -39,8 +39,8 @@ const WINDOW = 256
 /** The number of keys at which the index first selects which characters to hash. */
 const FIRST_LEARNED = 64
 /**
- * Below this many keys, the index hashes four characters per key, and reselects their positions as it grows. Larger
- * indexes hash six, and only reselect if collisions become frequent.
+ * When the index selects which characters to hash, it picks four if it has fewer keys than this, and six otherwise.
+ * Once it has picked six, it only reselects if collisions become frequent, not because it has grown.
  */
 const MANY = 4096
 /**

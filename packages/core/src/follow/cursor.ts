@@ -160,10 +160,11 @@ export class SharedCursorStore implements CursorStore {
    *
    * 1. The follower reads the cursor.
    * 2. Redis restarts from an older backup, which brings back entries that were already invalidated.
-   * 3. The follower stores its new cursor, so those entries are never invalidated again.
+   * 3. The follower stores its new cursor, so those entries are treated as up to date.
    *
-   * To detect this, a counter in the cache is incremented before and after. If the second value isn't higher, `step`
-   * runs again without a cursor. A transaction wouldn't help, because it only conflicts with newer data.
+   * To detect this, a counter in the cache is incremented before the read and after the write. If the second value
+   * isn't higher, `step` runs again without a cursor. A transaction wouldn't help, because it only conflicts with newer
+   * data.
    */
   async advance(scope: string, step: (from: Cursor | undefined) => Promise<Cursor>): Promise<void> {
     const before = await this.#countStep(scope)

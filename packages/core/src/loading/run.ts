@@ -53,7 +53,7 @@ export class Run<T, Found> implements Storing, ScopedRun {
   isBackground = false
   isSync = false
   readonly scope: LoadScope = { run: undefined }
-  /** The enclosing load, if this load was started from inside another loader. */
+  /** The enclosing load, if another loader started this one and is waiting for it. A background refresh has none. */
   outer: LoadScope | undefined
   /** All keys in this load's `loadMany` batch. */
   together: ReadonlyMap<string, unknown> | undefined
@@ -184,9 +184,9 @@ export class Run<T, Found> implements Storing, ScopedRun {
   }
 
   /**
-   * Whether to delete the key's previous value when the load has no replacement to cache. An ordinary load skips the
-   * deletion after any invalidation. A `force: true` load skips it only if a newer value may have been written in the
-   * meantime.
+   * Whether to delete the key's previous value when the load showed that it's outdated but has no replacement to cache.
+   * An ordinary load skips the deletion if the key changed or one of `fence.tags` was invalidated during the load. A
+   * `force: true` load skips it only if a newer value may have been written in the meantime.
    */
   mustRemoveOld(fence: Fence): boolean {
     return this.outdatesOld && !(this.request.options.force ? fence.isOvertaken : fence.isBroken)

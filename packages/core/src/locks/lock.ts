@@ -32,8 +32,8 @@ export interface Lock {
 type Locks = Cache<string> & { with?(options: { signal?: AbortSignal; timeout?: string }): Locks }
 
 /**
- * The maximum number of attempts for a lock update that conflicts with another write. A few are enough: either another
- * caller took the lock, which ends the retries, or the update raced with this holder's own renewal.
+ * The maximum number of attempts for a lock update that conflicts with another caller's write or with this holder's own
+ * renewal. A few are enough, because each attempt rereads the lock, and doesn't write if another caller now holds it.
  */
 const MAX_ATTEMPTS = 3
 

@@ -18,8 +18,8 @@ import type { Lock } from './lock.js'
 const MIN_PAUSE = 125
 const MAX_PAUSE = 250
 /**
- * The timeout in ms for most release retries during a long outage. It's short so that recovery is noticed quickly. A
- * shorter `operationTimeout` takes precedence.
+ * During a long outage, release retries with the normal timeout are spaced far apart. Any retries in between use this
+ * timeout, in ms, so that recovery is noticed quickly. A shorter `operationTimeout` takes precedence.
  */
 const BRIEF_TIMEOUT = 2000
 const BATCH_SIZE = 50

@@ -127,8 +127,9 @@ export class Turns {
   }
 
   /**
-   * Periodically checks whether another client wants the lock. The read isn't awaited: the release needs one more round
-   * trip than the read does, so the answer normally arrives first.
+   * If this client is keeping the lock busy, checks whether another client wants it, at most once every `TURN` ms. The
+   * read isn't awaited: it needs one round trip fewer than the release, so it normally finishes before this client's
+   * next caller tries to acquire the lock.
    */
   beforeRelease(hasWaiters: boolean): void {
     const turn = this.#turn!

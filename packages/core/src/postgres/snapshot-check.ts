@@ -16,13 +16,13 @@ export const CAN_IDENTIFY_BACKEND_SQL = `has_function_privilege('pg_catalog.pg_b
   and has_function_privilege('pg_catalog.pg_conf_load_time()', 'execute')`
 
 /**
- * The check for an unchanged snapshot is paused after it fails this many times in a row, so a single commit doesn't
- * pause it.
+ * The check for an unchanged snapshot is paused after this many consecutive polls that it couldn't skip, so a single
+ * commit doesn't pause it.
  */
 const MAX_MISSES = 2
 /**
- * The number of idle polls for which the check is paused if it fails even though nothing committed. That happens when a
- * pool runs each poll on a different connection.
+ * For how many idle polls to pause the check for an unchanged snapshot if it reports a change even though nothing
+ * committed. That happens when a pool runs each poll on a different connection.
  */
 const PAUSE_AFTER_SWITCH = 20
 
@@ -50,8 +50,8 @@ export function validatorOf(
 }
 
 /**
- * Pauses the check for an unchanged snapshot while it keeps failing, because the full poll then runs anyway and the
- * check is pure overhead.
+ * Pauses the check for an unchanged snapshot while it keeps reporting changes, because the full poll then runs anyway
+ * and the check is pure overhead.
  */
 export class SnapshotBackoff {
   #misses = 0

@@ -19,8 +19,8 @@ import type { Statement } from './shape.js'
 import { always, type ShapeVerdict, unknown, type VerdictByRole, verdictsOn } from './verdict.js'
 
 /**
- * The number of analysis results to remember, one per distinct query (ignoring its values). Those that weren't used
- * recently are evicted, and the query is analyzed again if it reappears.
+ * The number of analysis results to remember, one per distinct query (ignoring its values) and search path. Those that
+ * weren't used recently are evicted, and the query is analyzed again if it reappears.
  */
 const MAX_VERDICTS = 10_000
 const MAX_WAITING = 100

@@ -362,8 +362,8 @@ export class Connection {
       commandComplete({ text }: { text: string }) {
         isComplete = text.startsWith('SELECT')
       },
-      // The statement's implicit commit happens after `commandComplete` and can still fail, so discard the rows on any
-      // error.
+      // The statement's implicit commit happens after `commandComplete` and can still fail, so discard the rows if the
+      // server reports an error.
       errorMessage() {
         isComplete = false
       },

@@ -104,8 +104,8 @@ export class Results {
         isDecided = true
         resolve(lookup)
       }
-      // With the `verifyHits` option, the cache also calls the loader after a hit. By then, the caller has its result
-      // and won't run the query, so the loader must not wait for it.
+      // `verifyHits` can also call the loader after a hit. By then, the caller has its result and won't run the query,
+      // so the loader must not wait for it.
       const load = async (context: LoadContext<string>): Promise<string> => {
         const stored = isDecided ? undefined : await this.#awaitFill(key, decide)
         if (stored === undefined) context.noStore()

@@ -41,8 +41,9 @@ export interface ScopeRuntime {
  */
 const MAX_TAGS = 1000
 /**
- * An entry gets an internal tag for each `withCache` result that its loader used. If that brings it above this many
- * tags, the internal ones are merged by key prefix. Version 1 of the Redis entry format can't store more.
+ * With `inheritTags`, an entry gets an internal tag for each `withCache` result that its loader used. If that brings it
+ * above this many tags, the internal ones are merged by key prefix. Version 1 of the Redis entry format can't store
+ * more.
  */
 const MAX_EXACT_TAGS = 255
 /**

@@ -139,7 +139,7 @@ export interface TagGuard {
 }
 
 /**
- * Tracks databases whose changes haven't been received for longer than `maxLag`. Entries tagged with their tables may
+ * Tracks the databases for which change data capture is more than `maxLag` behind. Entries tagged with their tables may
  * have missed an invalidation, so reads treat them as stale.
  */
 export interface Lag {
