@@ -34,6 +34,8 @@ const MAX_BACKLOG = 1000
 const FLUSH_TIMEOUT = 10_000
 
 export class CallbackQueue {
+  /** Whether async operations must pause. Every cache hit reads this, so it's a field rather than a getter. */
+  isBacklogFull = false
   #waiting: (() => unknown)[] = []
   readonly #running = new Set<Promise<unknown>>()
   #isDraining = false
@@ -57,12 +59,9 @@ export class CallbackQueue {
 
   constructor(private readonly failed: (error: unknown) => void) {}
 
-  get isBacklogFull(): boolean {
-    return this.#waiting.length >= MAX_BACKLOG && this.#phase === 'deferring'
-  }
-
   push(call: () => unknown): void {
     if (this.#phase !== 'dropping') this.#waiting.push(call)
+    this.#checkBacklog()
   }
 
   /** Applies backpressure: if too many callbacks are queued, delays an operation's result until they've run. */
@@ -99,6 +98,7 @@ export class CallbackQueue {
   async flush(): Promise<void> {
     if (!this.#isDraining) {
       this.#phase = 'idle'
+      this.#checkBacklog()
       this.drain()
     }
     if (this.#waiting.length > 0 && this.#pause) await this.#pause
@@ -107,6 +107,10 @@ export class CallbackQueue {
       return new CacheError(text, { code: 'TIMEOUT' })
     }
     await withTimeout(systemClock, Promise.all(this.#running), FLUSH_TIMEOUT, timedOut).catch(this.failed)
+  }
+
+  #checkBacklog(): void {
+    this.isBacklogFull = this.#phase === 'deferring' && this.#waiting.length >= MAX_BACKLOG
   }
 
   #startTurn(): void {
@@ -147,6 +151,7 @@ export class CallbackQueue {
 
   #defer(): void {
     this.#phase = 'deferring'
+    this.#checkBacklog()
     // Only pause cache operations if a timer is sure to resume them. A fake timer may never fire, and Cloudflare
     // Workers cancel a timer when its request ends.
     if (!isFake() && !isWorker) {
@@ -164,6 +169,7 @@ export class CallbackQueue {
   #startIsolatedTurn(): void {
     if (this.#phase !== 'deferring') return
     this.#phase = 'isolated'
+    this.#checkBacklog()
     this.#initialBacklog = this.#waiting.length
     this.#budget = CALLBACKS_PER_ISOLATED_TURN + this.#initialBacklog
     this.drain()
@@ -172,6 +178,7 @@ export class CallbackQueue {
   #endTurn(): void {
     if (this.#waiting.length > 0) return this.#defer()
     this.#phase = 'idle'
+    this.#checkBacklog()
     this.#resume?.()
     this.#pause = undefined
   }
