@@ -33,7 +33,8 @@ export interface CallSettings {
 }
 
 /**
- * The fraction of its timeout that an operation waits for the store if it has a fallback, as `getOrSet` has its loader.
+ * An operation that can continue without the store waits for only this fraction of its timeout. For example, `getOrSet`
+ * then falls back to its loader.
  */
 export const OPTIONAL_TIMEOUT_FRACTION = 1 / 4
 

@@ -52,8 +52,8 @@ export class Entries<T> {
   readonly now = (): number => this.client.store.now()
 
   /**
-   * Returns the current time for converting a user's `expiresAt` to a TTL, in milliseconds since the epoch. `now` is
-   * unsuitable for that, because it may not be synchronized with the servers yet.
+   * Returns the current time for converting a user's `expiresAt` to a TTL, in milliseconds since the epoch. It defaults
+   * to `now`. Redis caches supply their own source, because `now` may not be synchronized with the servers yet.
    */
   readonly date = (): number => this.client.dependencies.date?.() ?? this.now()
 
@@ -90,8 +90,8 @@ export class Entries<T> {
   }
 
   /**
-   * Whether an entry is a plain number without metadata such as tags. Such counters are stored unencrypted, so that the
-   * store can increment them.
+   * Whether an entry is an unencrypted number without metadata such as tags, which the store can increment itself. For
+   * that reason, counters created by `increment` aren't encrypted, even with `encryption`.
    */
   isCounter({ codec, seal, tags, sliding, fingerprint }: StoredEntry): boolean {
     return codec === NUMBER && seal === undefined && tags.length === 0 && !sliding && fingerprint === undefined

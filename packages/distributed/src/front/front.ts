@@ -510,8 +510,8 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
    * loader writes. Returns a promise only if the schema is asynchronous.
    *
    * @throws `CacheValueError` if a value fails schema validation.
-   * @throws `CacheConfigError` if a tag relies on change data capture (CDC) from a database that isn't connected to
-   *   this namespace.
+   * @throws `CacheConfigError` if a tag refers to a database table for which change data capture (CDC) was never set up
+   *   in this namespace.
    */
   #validate(values: readonly (readonly [string, NewValue<T>])[]): Promise<unknown> | undefined {
     for (const [key, { options }] of values) {

@@ -55,8 +55,9 @@ export class Reads<T> {
   }
 
   /**
-   * An entry is treated as stale while change data capture (CDC) lags for its database, because an invalidation may be
-   * outstanding. Returns how many milliseconds that has been the case, or `undefined` if the entry can be served.
+   * An entry is treated as stale while change data capture (CDC) for its database lags by more than `maxLag`, because
+   * an invalidation may be outstanding. Returns how many milliseconds the entry has been stale, or `undefined` if it
+   * can be served.
    */
   withheldFor({ tags }: StoredEntry): number | undefined {
     return scopes.lag?.ageOf({ shared: this.entries.client, path: this.entries.path }, tags)

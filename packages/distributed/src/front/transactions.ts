@@ -78,8 +78,8 @@ export function storeBackend<T>(scope: TransactionScope<T>): TransactionBackend<
 }
 
 async function commit<T>({ entries, loads }: NamespaceState<T>, changes: Changes<T>, call: StoreCall): Promise<void> {
-  // Stops in-flight loads of the written keys from caching their results. This runs after the commit, because a commit
-  // that's rejected changes nothing, and those results are then still valid.
+  // Stops in-flight loads of the written keys from caching their results. This waits for the commit's outcome, because
+  // those results are still valid if the commit had no effect, as after a conflict.
   const breakLoads = (): void => {
     for (const [key, { kind }] of changes.writes) if (kind !== 'touch') loads.fences.breakKey(key)
   }

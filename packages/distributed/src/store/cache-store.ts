@@ -196,8 +196,9 @@ export interface StoreNamespace<Found extends Lookup = Lookup> {
    */
   watchLoad?(key: string, found: Found): () => void
   /**
-   * Compares two reads of a key, and returns whether it was written, deleted, or invalidated between them. Storing a
-   * loaded value counts, but `touch` doesn't. If in doubt, return `false`.
+   * Compares two reads of a key, and returns whether anything happened between them that would make `fill` reject a
+   * value, such as a write, deletion, or invalidation. Storing a loaded value also counts, but `touch` doesn't. If in
+   * doubt, return `false`.
    */
   hasChanged(key: string, earlier: Found, later: Found): boolean
   /** Deletes a key; returns whether it held a live entry. */

@@ -86,8 +86,9 @@ export class Fills<T> {
     const mayHaveGivenWay = found.fillResult === 'changed'
     const isRemoved = !mayHaveGivenWay && (await entries.removeIfUnchanged(key, lookup, call, cleanUpOf(found)))
     if (isRemoved || !found.call.options.force || (mayHaveGivenWay && found.live === undefined)) return
-    // A store sets `lookup.isForced` to guarantee that the previous value is gone if it rejects the loaded one. Other
-    // stores may reject it merely because a newer load started, so check whether the previous value is still there.
+    // A store sets `lookup.isForced` to guarantee that the previous value is gone if it rejects the loaded one as
+    // `'changed'`. Other stores may reject it merely because a newer load started, so check whether the previous value
+    // is still there.
     const mayBeOld = !lookup.isForced
     const latest = await entries.read(key, { withValue: mayBeOld, purpose: 'change' }, call)
     if (latest.staleSince !== undefined || (mayBeOld && isSameEntry(lookup.entry, latest.entry))) {
@@ -171,8 +172,8 @@ function isSameEntry(a: StoredEntry | undefined, b: StoredEntry | undefined): bo
 }
 
 /**
- * Returns what happens to the previous value if storing a loaded value fails. With `force: true`, it's deleted, as
- * after a failed `set`. Otherwise, it's kept.
+ * Returns the policy that the key's queue applies if storing a loaded value fails. With `force: true`, the previous
+ * value is treated as it is after a failed `set`, which normally deletes it. Otherwise, the queue leaves it alone.
  */
 function cleanUpOf<T>({ call }: LoadLookup<T>): ChangeKind {
   return call.options.force ? 'outdates-old' : 'keeps-old'

@@ -1,7 +1,7 @@
 /**
- * A caller of `getOrSet` with `force: true` expects the previous value to be gone when the call returns. But if this
- * client writes or reloads the key in the meantime, the first load is superseded and stores nothing. This module makes
- * it wait until the newer operation has replaced the value.
+ * A caller of `getOrSet` with `force: true` expects the previous value to be gone when the call returns. But the load
+ * stores nothing if this client supersedes it, either by writing the key or by finishing a newer load with
+ * `force: true` first. This module makes the call wait for that newer operation to update the store.
  */
 import { type Entries, WITHOUT_VALUE } from '../entries.js'
 import type { Reporter } from '../reporter.js'

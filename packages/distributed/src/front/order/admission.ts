@@ -95,7 +95,8 @@ export class Admission {
 
   /**
    * Returns `call` with its timeout restarted from the last time that the store made progress on queued operations.
-   * This keeps a long but moving queue from causing timeouts.
+   * This keeps a long but moving queue from causing timeouts. Operations that can continue without the store
+   * (`isOptional`) keep their original deadline.
    */
   extended(call: StoreCall): StoreCall {
     const deadline = this.deadlineOf(call)

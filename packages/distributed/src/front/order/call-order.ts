@@ -232,8 +232,9 @@ export class CallOrder implements QueueOwner {
     return new Promise((resolve, reject) => {
       const caller = { resolve: resolve as Caller['resolve'], reject }
       const backlog = this.entries.client.admission.backlogFor(weightOf(request))
-      // The memory limit for pending writes doesn't apply to loaded values and transaction commits (`'conditional'`).
-      // They never wait for a concurrency slot, so they finish or time out before they can pile up.
+      // Loaded values and transaction commits (`'conditional'`) are accepted even if pending writes have reached their
+      // memory limit. They never wait for a concurrency slot, so their deadlines already limit how long they hold
+      // memory.
       const refusal = request.kind === 'conditional' ? undefined : backlog.refusal()
       if (refusal === undefined) this.#submit(key, request, this.#submission(call, validation), caller, backlog)
       else this.#refuse(key, request, call, refusal, caller)

@@ -70,7 +70,8 @@ export class KeyQueue implements RoundQueue, Applicant {
 
   /**
    * Blocks an operation, and those queued behind it, until the store has initialized and the value is validated.
-   * `ready` then resolves to the time at which the operation was called, on the store's clock.
+   * `ready` then resolves to the time at which the operation was called, in milliseconds since the epoch according to
+   * the store.
    */
   holdUntil(step: Step, ready: Promise<number>, preparing: Promise<void> | undefined): void {
     step.isReady = false

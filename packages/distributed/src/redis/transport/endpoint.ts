@@ -67,8 +67,8 @@ const CLOSE_AFTER = 100
 const ARRIVING = 250
 /**
  * When large replies congest a connection, its pending commands are only moved to a new one if they total at most 256
- * KiB. A bigger backlog consists either of over a thousand reads, where resending would only add load, or of large
- * writes, which must stay in order.
+ * KiB. A bigger backlog consists either of many reads, where resending would only add load, or of large writes, which
+ * must stay in order.
  */
 const MAX_RESCUED_BYTES = 256 * 1024
 

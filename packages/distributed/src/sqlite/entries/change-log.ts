@@ -28,7 +28,8 @@ export function logChange(database: Database, kind: ChangeKind, name: string, no
 
 /**
  * Copies an entry's last write to the change log when its row is removed by expiration, eviction, or a tag. Otherwise,
- * a load that started before that write would find no trace of it, and would cache a stale value.
+ * a load that started before that write would find no trace of it, and would cache a stale value. If the write is too
+ * old for the log, the log is marked as incomplete up to that write instead.
  */
 export function rememberWrite(
   database: Database,

@@ -6,8 +6,8 @@ import { checkVersion } from './schema.js'
 /** The single row of the `state` table. */
 export interface State {
   /**
-   * A counter that increases with every write, deletion, and invalidation. To make writes cheaper, they don't update
-   * the stored column, so query it with the `SEQUENCE` expression.
+   * A counter that increases with every write, deletion, and invalidation. To save time, storing an entry doesn't
+   * update the column, so query the current value with the `SEQUENCE` expression.
    */
   sequence: number
   /** Changes up to this sequence number may have been pruned from the `changes` table. */

@@ -93,8 +93,9 @@ export class FullDisk {
   #makeRoom(database: Database, attempted: number): Outcome {
     const { disk } = this.parts
     disk.releaseReserve()
-    // Free twice the size of the failed write, because its data is briefly in both the WAL and the database. If it
-    // exceeds a third of the available space, it isn't worth the evictions, so only make room for a small commit.
+    // Make room for twice the size of the failed write, because its data is briefly in both the WAL and the database. A
+    // write that exceeds a third of the space available to the cache isn't worth the evictions, so in that case, only
+    // make room for a small commit.
     const wanted = MIN_COMMIT_BYTES + (3 * attempted <= disk.roomBytes ? 2 * attempted : 0)
     let outcome = this.#restartLog(database)
     if (outcome === 'no room') disk.noteRefusedGrowth()
