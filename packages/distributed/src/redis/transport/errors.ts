@@ -215,7 +215,7 @@ const SOCKET_WAYS_OUT: Record<string, string> = {
   ECONNREFUSED: 'nothing is listening at that address: is the server running, and is the port right?',
   ENOTFOUND: 'its host name does not resolve: check the name, and the DNS of this machine or container',
   EAI_AGAIN: 'its host name cannot be resolved right now: check the DNS of this machine or container',
-  ETIMEDOUT: 'the connection attempt timed out: check firewalls, security groups and the address',
+  ETIMEDOUT: 'the connection timed out: check firewalls, security groups and the address',
   EHOSTUNREACH: 'there is no route to it: check the address and the network',
   ENETUNREACH: 'there is no route to it: check the address and the network',
   EMFILE: 'this process has too many open files: raise `ulimit -n`',
