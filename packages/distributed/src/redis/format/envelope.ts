@@ -101,8 +101,8 @@ const MAX_STALE_MINUTES = 0xffff
 const MINUTE = 60_000
 const CHECKSUM_SEED = 0x6d746131
 /**
- * A record's first byte is its format number, which always stays below this value. A higher first byte means that the
- * data belongs to another application, not to a newer version of mtaio.
+ * A record's first byte is its format number, which always stays below this value. Data that starts with this byte or a
+ * higher one belongs to another application, not to a newer version of mtaio.
  */
 const FIRST_FOREIGN_FORMAT = 0x10
 

@@ -78,8 +78,8 @@ export const MARKER_BYTES = 76
  */
 export const MAX_EXPIRATIONS = 8
 /**
- * How long a server remembers an invalidation or a deletion, in ms. A load that takes longer could miss one, so its
- * result isn't cached.
+ * How long a server keeps a deletion's tombstone, and the minimum time that it keeps an invalidation, in ms. A load
+ * that takes longer could miss one, so its result isn't cached.
  */
 export const INVALIDATION_TTL = 300_000
 

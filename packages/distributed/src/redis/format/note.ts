@@ -236,11 +236,13 @@ export function castsDoubt(note: Note, testimony: Testimony, now: number): boole
   const { writtenAt, holders, answered, isQuorum, isDenied } = testimony
   // The value is trusted if it's newer than the missed changes, or if a server that didn't miss them also holds it.
   if (writtenAt > note.until || !holders.every((id) => note.servers.includes(id))) return false
-  // A witness is a responding replica that didn't miss the writes. A strict read quorum always includes one.
+  // A witness is a responding replica that didn't miss the writes. A strict read quorum is just as good, because each
+  // acknowledged write reached at least one of its servers.
   const hasWitness = isQuorum || answered.some((id) => !note.servers.includes(id))
   if (note.isAbandoned && !hasWitness) return true
-  // Trust a value that every responding replica holds. Either one of them is up to date, or the note's author is still
-  // running and will deliver the missed writes. Distrusting values until then would turn every read into a miss.
+  // Trust a value that every responding replica holds. If the note's author has exited, the check above has shown that
+  // they include a witness. Otherwise, the author will still deliver the missed writes, and distrusting values until
+  // then would turn every read into a miss.
   if (answered.every((id) => holders.includes(id))) return false
   if (!note.isAbandoned && now < writtenAt + REPLICATION_GRACE) return false
   // No replica returned a newer record or tombstone, but after `EVIDENCE_LASTS` that proves nothing, because it may

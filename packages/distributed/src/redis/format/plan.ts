@@ -101,7 +101,10 @@ export const Answer = {
   done: 1,
   /** The record is older than an invalidation of one of its namespaces or tags. */
   older: 2,
-  /** A namespace or tag was invalidated, or lost its metadata, after the read that this write is based on. */
+  /**
+   * A namespace or tag may have been invalidated, or has lost its metadata, since the read that this write is based on.
+   * The client decides whether to retry (`../server/fence.ts`).
+   */
   fenced: 3,
   /** There's no record to patch or increment. */
   missing: 4,

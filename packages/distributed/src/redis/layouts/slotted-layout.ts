@@ -166,8 +166,8 @@ export class SlottedLayout implements Layout {
   }
 
   /**
-   * Handles a write that was dropped from the retry queue. Only its key's slot is scheduled for clearing, so that a
-   * long outage of one shard doesn't invalidate entries on the others.
+   * Handles a write that was dropped from the retry queue, by adding its key's slot to those in which a later scan
+   * removes stale entries. That way, a long outage of one shard doesn't remove entries on the others.
    */
   withLostKey(progress: ClearProgress | undefined, key: string | undefined): ClearProgress {
     if (key === undefined) return {}

@@ -5,13 +5,14 @@
  * Each tag and namespace has a *marker*, a key that records its last invalidation. The server-side script rejects a
  * write if any of its markers may have changed since the read. The client then decides whether the change matters:
  *
- * - If the read fetched the marker, it must not have been recreated or have recorded a newer invalidation.
- * - The read can't fetch the markers of tags that the loader supplies when it finishes. The server numbers its
- *   invalidations, so the tag's last one is compared with the latest number that the read saw.
+ * - If the read fetched a marker, that marker must not have recorded a newer invalidation. It also must not have been
+ *   lost or recreated, unless it's a tag's marker that was due to expire.
+ * - A loader may add tags whose markers the read didn't fetch. The server numbers its invalidations, so the number of
+ *   such a tag's last invalidation is compared with the latest number that the read saw.
  * - If the read saw no number, because it went to another shard or replica, timestamps are compared instead, with a
  *   safety margin.
  * - An invalidation that this client knew about before the read never matters.
- * - A `deleteByPrefix` matters only if its prefix matches the key.
+ * - A `deleteByPrefix` matters only if its prefix matches the key, or if its prefix is no longer known.
  */
 
 import { RecentMap } from '@mtaio/core/engine'

@@ -46,10 +46,10 @@ export async function replace(
     'change',
   )
   replicas.time.observe(after)
-  // Two clients that increment a counter concurrently could compute the same sum and the same `after` version. Each
-  // would mistake the other's record for its own, and an increment would be lost. An untagged counter therefore gets a
-  // fresh version that's unique to this client. A tagged counter keeps `after`, so that it stays older than later tag
-  // invalidations.
+  // Two clients that increment a counter concurrently could compute the same sum and the same `after` version. The
+  // second would mistake the first one's record for its own, and an increment would be lost. An untagged counter
+  // therefore gets a fresh version that's unique to this client. A tagged counter keeps `after`, so that it stays older
+  // than later tag invalidations, and uses `Flag.ONCE` to treat an identical record as a conflict.
   const isSum = isDerived && entry.codec === NUMBER_CODEC && !entry.seal && entry.expiresAt > replicas.time.now()
   const version = isDerived && !(isSum && entry.tags.length === 0) ? after : replicas.time.nextVersion()
   const flags = isSum && version === after ? Flag.ONCE : undefined

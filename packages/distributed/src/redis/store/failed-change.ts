@@ -1,11 +1,12 @@
 /**
- * Chooses the version for a failed deletion or invalidation (a *change*) that's retried later. The retry must remove
- * everything stored before the failure, and should keep what other clients have stored since.
+ * Chooses the version for a failed deletion or invalidation (a *change*) that's retried later. The version acts as a
+ * cutoff: older records are removed. The retry must remove everything stored before the failure, and should keep what
+ * other clients have stored since.
  *
- * The time of the failure isn't always a sufficient cutoff, because after a `clear`, clients timestamp their writes up
- * to `maxLead` ms in the future. The retry tries that time first. If the server reports a newer record, the retry is
- * resent with a cutoff up to `maxLead` ms later. The cutoff stays below that record if it was provably written after
- * the failure.
+ * The time of the failure isn't always a sufficient cutoff, because after a `clear` or another failed change, clients
+ * timestamp their writes up to `maxLead` ms in the future. The retry normally starts with the time of the failure. If
+ * the server reports a newer record, the retry is resent with a cutoff up to `maxLead` ms later. The cutoff stays below
+ * that record if it was provably written after the failure.
  */
 import type { CacheError } from '@mtaio/exceptions'
 import { compareVersions, isOfItsTime, MAX_COUNTER, makeVersion, timeOf, type Version } from '../format/version.js'
@@ -32,8 +33,8 @@ export class FailedChange {
    */
   readonly #lead: number
   /**
-   * The version of this client's newest failed write. That write may still reach a server late, so the retry must cover
-   * it even though no server reports it yet.
+   * The version of this client's newest `set` that failed with an unknown outcome. That write may still reach a server
+   * late, so the retry must cover it even though no server reports it yet.
    */
   readonly #inFlight: Version | undefined
 
@@ -55,11 +56,11 @@ export class FailedChange {
   async sendTo(replica: Replica, make: (version: Version) => Write): Promise<WriteOutcome | Failure> {
     const { time, random } = this.replicas.deps
     const failedAt = Math.floor(time.timeAt(this.#failedAt))
-    // Put a random client ID in the version, so that it differs on each delivery attempt. The server would ignore a
-    // repeated version as a duplicate, without reporting newer records.
+    // Put a random client ID in the version, so that it differs on each delivery attempt. If an invalidation repeated
+    // its version, the server would ignore it as a duplicate, without reporting newer records.
     let version = makeVersion(failedAt, 0, Math.floor(random() * 2 ** 32))
-    // One of this client's failed writes has a timestamp after the cutoff, and may still reach the server. Use the
-    // highest allowed version, so that the late write can't undo this deletion or invalidation.
+    // If one of this client's failed writes has a timestamp after the cutoff, it could arrive late and undo this
+    // deletion or invalidation. Use the highest allowed version to prevent that.
     if (this.#inFlight !== undefined && timeOf(this.#inFlight) > failedAt) version = this.limit()
     for (let attempt = 1; ; attempt++) {
       const outcome = await replica.apply(make(version))

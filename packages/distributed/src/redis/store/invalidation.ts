@@ -228,8 +228,9 @@ async function sendTag(
 }
 
 /**
- * Queues a failed `clear` for retry. The retry uses the time of the failure as its cutoff, so that it keeps sessions
- * and counters that other clients store in the meantime. Unlike a tag invalidation, it does so even with `inheritTags`.
+ * Queues a failed `clear` for retry. Its cutoff is `MAX_LEAD` ms after the failure, so that it keeps sessions and
+ * counters that other clients store later. Unlike a tag invalidation, it uses that cutoff even with `inheritTags`. With
+ * hash slots, there's no cutoff: the retry clears the whole namespace in each remaining slot.
  */
 function queueClear({ replicas, sweeper }: RedisContext, space: KeySpace, progress: ClearProgress): void {
   const version = versionOfFailure(replicas.time, MAX_LEAD)

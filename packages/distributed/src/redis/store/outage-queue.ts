@@ -87,9 +87,9 @@ export function queueTombstone(replicas: ReplicaSet, replica: Replica, key: stri
 }
 
 /**
- * Before the client closes and loses its retry queues, waits for deliveries that are in progress. A delivery can
- * include a long scan, so the wait only times out if progress stops. Returns `undefined` if there's nothing to wait
- * for.
+ * Before the client closes and loses its retry queues, waits for deliveries in progress to reachable servers. A
+ * delivery can include a long scan, so the wait only times out if progress stops. Returns `undefined` if there's
+ * nothing to wait for.
  */
 export function finishDeliveries({ withFormer, timers, deps }: ReplicaSet): Promise<unknown> | undefined {
   const finish = async ({ missedWrites }: Replica): Promise<void> => {

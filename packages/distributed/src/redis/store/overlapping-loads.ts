@@ -132,8 +132,8 @@ function removalBy(replicas: ReplicaSet, { space, name, found }: BegunLoad): Loa
 }
 
 /**
- * Stores a load's result if the key still has the version in `later`. It then updates the `replaced` key, which earlier
- * loads poll to learn that the stale value is gone.
+ * Stores a load's result unless the key has a newer version than the read `later` found. On success, it updates the
+ * `replaced` key, which earlier loads poll to learn that the stale value is gone.
  */
 async function storeOver(
   replicas: ReplicaSet,
@@ -196,8 +196,9 @@ function mayBeUnchanged(version: Version, start: Version): boolean {
 }
 
 /**
- * Whether an in-flight load can still cache its result even though the key's version has advanced. That requires a
- * `force: true` load that no later one has overtaken. This doesn't write anything.
+ * Whether an in-flight load can still cache its result even though the key's version has advanced. The load must use
+ * `force: true`, only other such loads or TTL renewals may have advanced the version, and no forced load that started
+ * later may have finished. This doesn't write anything.
  */
 export async function mayStillStore(
   replicas: ReplicaSet,
@@ -218,8 +219,8 @@ export async function mayStillStore(
 function showsOnlyForcedLoads(replicas: ReplicaSet, { space, name, found }: BegunLoad, later: RedisLookup): boolean {
   if (!found.isForced) return false
   if (later.isRenewalOf(found)) return true
-  // Forced loads are recognized by how far they advance a version. After a tag or namespace invalidation, they advance
-  // from the invalidation's version instead of the key's, so try those starting points too.
+  // Forced loads are recognized by how far they advance a version. A result loaded after a tag or namespace
+  // invalidation derives its version from that invalidation instead of the key, so try those starting points too.
   const format = replicas.formats.current
   const tags = [...found.tags, ...(found.record?.tags ?? NO_TAGS), ...(later.record?.tags ?? NO_TAGS)]
   const markers = [...format.keysToRead(space, space.keyOf(name)), ...format.tagKeysToRead(space, tags)]

@@ -73,8 +73,8 @@ export class RedisNamespace implements StoreNamespace<RedisLookup> {
   }
 
   remove(name: string, call: StoreCall, options?: RemoveOptions): Promise<boolean> {
-    // `ifPresent` is set when deleting the previous value after a failed write. If there's no time left, queue that
-    // deletion instead of sending it.
+    // `ifPresent` is set when deleting the previous value after a write that definitely wasn't applied. If there's no
+    // time left, queue that deletion instead of sending it.
     if (options?.ifPresent && call.deadline <= this.#replicas.deps.clock.now())
       return deferRemoval(this.#replicas, this.space, name)
     const remove = options?.ifPresent ? removeIfPresent : removeEntry

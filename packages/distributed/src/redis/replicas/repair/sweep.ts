@@ -4,8 +4,8 @@
  *
  * A *sweep* scans a namespace on each server and removes invalid records. It also cleans up the metadata keys
  * (*markers*) of namespaces and tags, which must live as long as their records. A marker without a TTL gets one if all
- * of its remaining records expire. After a `clear`, long marker TTLs are shortened too. The markers are flagged before
- * the scan, and any write clears the flag, so those that new records need are left alone.
+ * of its remaining records have a TTL. After a `clear`, long marker TTLs are shortened too. The markers are flagged
+ * before the scan, and any write clears the flag, so those that new records need are left alone.
  *
  * Detecting that a namespace has lost its last non-expiring entry would take a scan. That isn't worthwhile for the
  * namespace's marker alone, so the marker may remain until the next `clear`.

@@ -293,9 +293,9 @@ class QuorumWrite implements WriteHandler {
       // that's newer still was written during this call, so it needn't be invalidated.
       return kind === 'invalidation' && this.#passed?.includes(replica) === true
     }
-    // `'older'` means that this record is older than an invalidation. If this client issued that invalidation, it did
-    // so after the `set`, so no retry is needed. The server has still replaced the key's previous record
-    // (`REPLACES_ANYWAY`).
+    // `'older'` means that this record is older than an invalidation. If this client issued that invalidation, it
+    // overlapped the `set` and can count as the later call, so no retry is needed. The server has still replaced the
+    // key's previous record (`REPLACES_ANYWAY`).
     return kind === 'set' && outcome.kind === 'older' && outcome.writer === this.replicas.time.writer
   }
 

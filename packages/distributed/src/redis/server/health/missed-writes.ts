@@ -15,7 +15,8 @@ import { concernsCommand, isTransient } from '../../transport/errors.js'
  * The queue normally keeps only the newest write for each key. These kinds of writes (*lanes*) can't be compared with
  * others by version, so it keeps one of each as well:
  *
- * - `'failed'`: a deletion that reached no server. It has no version until it's sent.
+ * - `'failed'`: a deletion that reached no server. It has no version until it's sent, and may keep a value that a later
+ *   write has to remove.
  * - `'conditional'`: removes the record only if it has a specific version, for example to roll back a loaded value.
  */
 const LANES = ['failed', 'conditional'] as const

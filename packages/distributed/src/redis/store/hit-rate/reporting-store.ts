@@ -22,8 +22,8 @@ export class ReportingStore extends RedisStore {
   }
 
   /**
-   * Subscribes a near cache to changes, and also reports the hit rate whenever it checks that subscription. Otherwise,
-   * a client that serves every read from its near cache would never call the store, and so never report.
+   * Subscribes a near cache to changes. Each check of that subscription also sends a hit rate report if one is due.
+   * Otherwise, a client that serves every read from its near cache would never call the store, and so never report.
    */
   override watch(listener: ChangeListener): ChangeFeed {
     const feed = super.watch(listener)
