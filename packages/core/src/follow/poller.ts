@@ -252,8 +252,8 @@ export class Poller implements Guarded {
   }
 
   /**
-   * Expires the followed tables' entries for all processes. This repeats for as long as the follower lags, because
-   * loads keep caching new entries.
+   * Expires every entry that depends on a watched table, for all processes. This repeats for as long as polling is
+   * behind the database, because loads keep caching new entries.
    */
   #expireShared(): void {
     this.#sharedExpiryAt = this.#nextSharedExpiry()

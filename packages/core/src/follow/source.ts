@@ -36,7 +36,7 @@ export interface TableState {
 /** The state of each table, by the name that the application uses. */
 export type Catalog<State extends TableState = TableState> = ReadonlyMap<string, State>
 
-/** A follower's database adapter. The follower runs only one poll at a time. */
+/** Reads the change log of one kind of database for change data capture. Only one poll runs at a time. */
 export interface Source<State extends TableState = TableState> {
   /** Returns the changes to these relations after `since`. It must be safe to poll from the same position again. */
   poll(since: LogPosition | undefined, relations: readonly string[]): Promise<Poll>

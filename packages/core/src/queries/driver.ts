@@ -372,8 +372,9 @@ export class Connection {
     try {
       const answer = this.send([{ ...select, name: undefined }]) as Promise<unknown>
       await answer.catch((error: unknown) => {
-        // If the SELECT completed, the error came from a type parser, and the raw rows can still be cached. Rethrow if
-        // the connection is still busy, because the completed SELECT may have been one that a tracing library sent.
+        // If the SELECT completed, the error came from a type parser, and the raw rows can still be cached. However, a
+        // tracing library may send `SELECT set_config(…)` first. If the connection is still busy, ours may not be the
+        // SELECT that completed.
         if (!isComplete || !this.isIdle) throw error
       })
       return {

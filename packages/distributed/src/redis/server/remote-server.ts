@@ -183,7 +183,8 @@ export class RemoteServer {
   send(command: Command, options: SendOptions, handler: ReplyHandler): void {
     const { clock, transport } = this.deps
     const sentAt = clock.now()
-    // Whether a failure of this command counts against the server. In a Redis Cluster, it may concern only one shard.
+    // Whether a failure of this command indicates that the server is down. One instance represents a whole Redis
+    // Cluster, where a command can fail because of a single shard.
     const isDecisive = this.layout.speaksForServer(command)
     const ended = () => {
       this.inFlight--
