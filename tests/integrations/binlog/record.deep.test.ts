@@ -57,7 +57,6 @@ async function record(database: MysqlServer): Promise<Recording> {
 for (const kind of MYSQL_KINDS) {
   it.runIf(requireMysql(kind))(`a new recording of ${kind} has the scenario's keys`, { timeout: TIMEOUT }, async () => {
     const recording = await record(await startMysql(kind))
-    // biome-ignore lint/suspicious/noUndeclaredEnvVars: recording is done by hand, and is no cached task.
     if (process.env.MTAIO_RECORD) await writeFile(pathOf(kind), JSON.stringify(recording))
     expect(await replay(recording)).toEqual(STEPS)
   })

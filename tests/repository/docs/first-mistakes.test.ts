@@ -47,15 +47,15 @@ describe.each(Object.entries(URLS))('in %s', (_, urlOf) => {
 
   it('the examples of the decorators work together', async () => {
     const cache = await open()
-    const db = { findUser: vi.fn(async (id) => ({ id })), save: async (user: object) => user, delete: async () => {} }
+    const db = { findUser: vi.fn(async (id) => ({ id })), rename: async () => {} }
     const examples = ['with-cache.ts', 'companions.ts'].flatMap((file) => examplesIn(`decorators/src/${file}`))
     expect(examples).toHaveLength(4)
-    const use = `await saveUser({ id: '7', name: 'Ada' })
-      const saved = await findUser('7')
-      await deleteUser('7')
-      return [saved, await findUser('7')]\n`
+    const use = `await saveUser({ id: 7, name: 'Ada' })
+      const saved = await findUser(7)
+      await renameUser(7, 'Grace')
+      return [saved, await findUser(7)]\n`
     const found = await run(examples.join('') + use, { ...decorators, cache, db, users: usersIn(cache) })
-    expect(found).toEqual([{ id: '7', name: 'Ada' }, { id: '7' }])
+    expect(found).toEqual([{ id: 7, name: 'Ada' }, { id: 7 }])
     expect(db.findUser).toHaveBeenCalledTimes(2)
   })
 
@@ -86,7 +86,7 @@ describe.each(Object.entries(URLS))('in %s', (_, urlOf) => {
 
   it("the example of the event 'error' reads the code", async () => {
     const cache = await open()
-    const [example] = examplesIn('core/src/cache.ts')
+    const example = examplesIn('core/src/cache.ts').find((code) => code.includes("on('error'"))
     const warn = vi.fn()
     await run(example!, { cache, CacheError, console: { warn } })
     const codes: string[] = []

@@ -13,7 +13,9 @@ it('the tables are those of the types: `node scripts/options-page.mjs` writes th
 })
 
 it('a table has the name, type, default and description of each option', () => {
-  expect(page).toMatch(/\| `defaultTtl` +\| \[`Duration`\]\(#types\) +\| Time to live .*\*\*Default:\*\* 300 seconds /)
+  expect(page).toMatch(
+    /\| `defaultTtl` +\| \[`Duration`\]\(#types\) +\| The time to live .*\*\*Default:\*\* 300 seconds /,
+  )
   expect(page).toMatch(/\| `path` +\| `string` or `URL` +\| .*\*\*Required\.\*\*/)
   expect(optionsPage('<!-- options: packages/core/src/cache.ts SetOptions -->\nold<!-- end -->')).toContain(
     '`expiresAt`',
@@ -43,5 +45,5 @@ it('the table of types explains exactly the types that the options link to', () 
 it('the comparison shows the latest results: `node scripts/comparison-page.mjs` writes them', () => {
   const comparison = readFileSync(new URL('../../../docs/comparison.md', import.meta.url), 'utf8')
   expect(comparison).toBe(comparisonPage(comparison))
-  expect(comparison).toMatch(/\| a TTL of 2 means +\| seconds +\| seconds +\| ms /)
+  expect(comparison).toMatch(/\| Unit of a numeric TTL +\| seconds +\| seconds +\| ms /)
 })

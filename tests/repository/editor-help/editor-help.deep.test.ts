@@ -41,6 +41,8 @@ it('every example compiles', () => {
   const mistake = openFile(toModule("await cache.set('a', 1, { ttl: true })", exports))
 
   expect(examples.length).toBeGreaterThan(40)
+  // TypeScript mistakes a decorator for a doc tag, which cuts the example off in the hover.
+  expect(examples.filter((example) => /\s@\w/.test(example))).toEqual([])
   expect(errorsIn(mistake)).toHaveLength(1)
   expect(paths.flatMap((path, index) => errorsIn(path).map((error) => `${examples[index]}\n${error}`))).toEqual([])
 })

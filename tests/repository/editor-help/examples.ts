@@ -18,8 +18,8 @@ export function examplesIn(source: string): string[] {
   const comments = source.match(/\/\*\*.*?\*\//gs) ?? []
   return comments.flatMap((comment) => {
     const text = comment.slice(3, -2).replace(/^ *\* ?/gm, '')
-    const examples = text.matchAll(/@example\s+(?:```\w*\n(.*?)```|(.*?)(?=\n@|$))/gs)
-    return Array.from(examples, ([, fenced, plain]) => (fenced ?? plain)!.trim())
+    const examples = text.matchAll(/@example\s+(.*?)(?=\n@|$)/gs)
+    return Array.from(examples, ([, code]) => code!.trim())
   })
 }
 

@@ -194,8 +194,8 @@ describe('a reader throws, and returns no plain object,', () => {
   it.each<[string, Classes, Classes, RegExp]>([
     ['without classes', { Money }, {}, /'Money', which is not in the `classes` option/],
     ['with a name that objects inherit', { constructor: Money }, { Order }, /not in the `classes` option/],
-    ['with an encode that the writer lacked', { Money }, { Money: money }, /another `encode`/],
-    ['without the encode of the writer', { Money: money }, { Money }, /another `encode`/],
+    ['with an encode that the writer lacked', { Money }, { Money: money }, /a different `encode`/],
+    ['without the encode of the writer', { Money: money }, { Money }, /a different `encode`/],
     [
       'if decode returns no instance',
       { Money },

@@ -213,7 +213,7 @@ it.each([
   ["ERR Error running script: @user_script:2: attempt to index a nil value (global 'bit')", 'bit'],
   ["ERR <string>:1: attempt to index a non-table object(nil) with key 'pack'", 'pack'],
 ])('the reply %j names what the Lua of a server lacks', (reply, name) => {
-  expect(errorOfReply(new ReplyError(reply), 'h:1').message).toContain(`the Lua of h:1 lacks \`${name}\``)
+  expect(errorOfReply(new ReplyError(reply), 'h:1').message).toContain(`the Lua runtime on h:1 lacks \`${name}\``)
 })
 
 describe('an address where no server answers', () => {
