@@ -91,6 +91,27 @@ describe.runIf(executablePath !== undefined)('the site in a browser', () => {
   })
 
   it.each([
+    ['quickstart', '/getting-started.html'],
+    ['cache stampede', '/loading.html'],
+    ['clear entire cache', '/invalidation.html'],
+    ['rate limiting', '/counters.html'],
+    ['distributed lock', '/sessions.html'],
+    ['redis is down', '/when-the-cache-is-down.html'],
+    ['memory leak', '/debugging.html'],
+    ['persist cache to disk', '/sqlite.html'],
+  ])('a search for %s finds %s in the top three results', async (query, path) => {
+    await page.goto(`${url}/getting-started.html`)
+    await page.evaluate('sessionStorage.clear()')
+    await page.locator('#local-search button').click()
+    await page.locator('.VPLocalSearchBox input').fill(query)
+    const results = page.locator('.VPLocalSearchBox .result')
+    await results.first().waitFor()
+    const topThree = (await results.all()).slice(0, 3)
+    const links = await Promise.all(topThree.map((result) => result.getAttribute('href')))
+    expect(links.map((link) => link?.split('#')[0])).toContain(path)
+  })
+
+  it.each([
     ['/older-releases.html', '/upgrading.html#older-releases'],
     ['/older-releases#from-1-2-0', '/upgrading.html#from-1-2-0'],
     ['/older-releases.html#migrate', '/upgrading.html#convert-the-storage-format'],

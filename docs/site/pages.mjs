@@ -40,10 +40,11 @@ function examples() {
   )
   const parts = names.map((name) => {
     const code = readFileSync(join(root, 'examples/snippets', name), 'utf8').trim()
-    const title = name.replace(/\.ts$/, '')
-    return `## ${title} {#${title.replace('/', '-')}}\n\n\`\`\`ts\n${code}\n\`\`\`\n`
+    const anchor = name.replace(/\.ts$/, '').replace('/', '-')
+    return `## snippets/${name} {#${anchor}}\n\n\`\`\`ts\n${code}\n\`\`\`\n`
   })
-  const intro = 'These code samples are complete, tested programs. Comments with an arrow show the expected output.'
+  const intro =
+    'These code samples are complete, tested programs from the `examples` folder. Comments with an arrow show the expected output.'
   return `# Examples\n\n${intro}\n\n${parts.join('\n')}`
 }
 

@@ -9,7 +9,7 @@ import { evaluate, tableBelow } from './printed.js'
 
 const { TTLCache } = core
 type Cache = core.Cache
-const ROWS = tableBelow('migration.md', 'From the Python API')
+const ROWS = tableBelow('migration.md', 'Migrate from the Python API')
 
 /** Returns a cache of a subclass that has this method. */
 const subclassWith = (method: string) => evaluate<Cache>(`return new (class extends TTLCache { ${method} })()`, core)

@@ -10,7 +10,7 @@ import { listOf } from '../../../packages/core/src/adapters/namespace.js'
 import { KINDS, sharedCaches } from '../../integrations/adapters/shared-cache.js'
 import { evaluate, tableBelow } from './printed.js'
 
-const ROWS = tableBelow('migration.md', 'From ioredis and node-redis').map(
+const ROWS = tableBelow('migration.md', 'Migrate from ioredis and node-redis').map(
   ([commands, calls]) => [commands!, calls![0]!] as const,
 )
 const KEYS = ['key', 'a', 'b', 'user:1']

@@ -20,7 +20,7 @@ const page = readFileSync(new URL('../../../docs/migration.md', import.meta.url)
 
 /** Rows of a library's table, by what stands in its first cell. */
 function rowsOf(library: string): string[] {
-  const section = page.split(/^## /m).find((each) => each.startsWith(`From ${library}`))!
+  const section = page.split(/^## /m).find((each) => each.startsWith(`Migrate from ${library}`))!
   const rows = section.split('\n').filter((line) => line.startsWith('|'))
   // A bar within a cell is escaped.
   return rows.slice(2).map((line) =>
