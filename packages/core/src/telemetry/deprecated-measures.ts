@@ -19,10 +19,12 @@ export interface Measure<Stats> {
   readonly description: string
   /** The names of the metric's attributes, in addition to `cache.name`. */
   readonly attributes: readonly string[]
+  /** Returns one reading for each combination of attribute values. */
   read(stats: Stats): readonly Reading[]
 }
 
 export interface Measured<Stats = CacheStats> {
+  /** Returns the current statistics, from which the metrics are read. */
   getStats(): Stats
 }
 

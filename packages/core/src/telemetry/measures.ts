@@ -4,7 +4,9 @@ import { checkKnownOptions, invalid, isRecord, type Listed } from '../input/chec
 
 /** The methods needed to collect metrics from a cache. Every local or shared `Cache` has them. */
 export interface MeasuredCache {
+  /** Returns the current statistics, from which the metrics are read. */
   getStats(): CacheStats
+  /** Adds a listener for finished or failed loads, and returns a function that removes it. */
   on<E extends 'load' | 'loadError'>(event: E, listener: (...args: CacheEvents<any>[E]) => unknown): () => void
 }
 

@@ -8,6 +8,7 @@ import { seededRandom } from './seeded-random.js'
 /** A test case for one rule of the `Policy` interface. `run` throws if the policy violates it. */
 export interface PolicyCase {
   readonly name: string
+  /** Runs the test case, and throws if the policy violates the contract. */
   run(): void
 }
 

@@ -16,13 +16,17 @@ export type CacheEntry<T> = Entry<T>
 
 /** @deprecated Pass `{ signal }` directly. */
 export interface RepairOptions {
+  /** Cancels the repair, which then rejects with the signal's reason. */
   readonly signal?: AbortSignal | undefined
 }
 
 /** @deprecated Use `compression: true`. These settings have no effect. */
 export interface CompressionOptions {
+  /** Has no effect. Compression always uses deflate. */
   algorithm?: 'deflate' | 'brotli' | undefined
+  /** Has no effect. Compression applies to values of 1 KiB or more. */
   threshold?: number | undefined
+  /** Has no effect. The compression level is fixed. */
   level?: number | undefined
 }
 
