@@ -300,6 +300,7 @@ export interface ChangeFeed {
    * @returns An error if the store can't report changes, otherwise `undefined`.
    */
   verify(isRoutine?: boolean): Promise<Error | undefined>
+  /** Stops reporting changes, and releases the resources of the feed. */
   close(): void
 }
 
