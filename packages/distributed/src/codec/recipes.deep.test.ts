@@ -144,7 +144,10 @@ describe.runIf(requireRedis())('the recipes', () => {
         posts: [{ price: new Decimal('9.9'), publishedAt: new Date(0) }],
       })
       const load = () => users.findOneOrFail({ where: { name: 'Ada' }, relations: { posts: { author: true } } })
-      const classes = { ...recipe('TypeORM', { User, Post }).classes, ...recipe('decimal.js', { Decimal }).classes }
+      const classes = {
+        ...recipe('TypeORM entities', { User, Post }).classes,
+        ...recipe('decimal.js', { Decimal }).classes,
+      }
 
       const [miss, hit] = await missAndHit({ classes }, load)
       expect([miss, hit]).toStrictEqual([await load(), await load()])
