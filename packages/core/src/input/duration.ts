@@ -71,7 +71,7 @@ export function parseDurationOrZero(value: Duration, name: string, isWait?: bool
     return seconds * 1000
   }
   const ms = typeof value === 'string' ? sumOfParts(value, name) : Number.NaN
-  if (!(ms <= LONGEST)) throw invalid(name, "seconds up to a year, '250ms', '5m', '1h30m' or Infinity", value)
+  if (!(ms <= LONGEST)) throw invalid(name, "seconds (up to a year), '250ms', '5m', '1h30m', or Infinity", value)
   if (knownTexts.size === MAX_KNOWN_TEXTS) knownTexts.clear()
   knownTexts.set(value as string, ms)
   return ms
