@@ -71,7 +71,7 @@ export interface SetOptions {
   expiresAt?: number | Date | undefined
   /**
    * Enables sliding expiration: the entry expires when it hasn't been read for this long. Its total lifetime is
-   * unlimited unless you also pass `ttl` or `expiresAt`.
+   * unlimited unless you also pass `ttl` or `expiresAt`. Numbers are in seconds.
    */
   sliding?: Duration | undefined
   /** Tags for invalidating the entry with `deleteByTag` or `expireByTag`. All backends support 1,000 tags per entry. */
@@ -108,7 +108,7 @@ export interface CacheEntry<T> {
 export interface IncrementOptions {
   /**
    * The TTL of a new counter, which defaults to the cache's `defaultTtl`. Later increments don't renew it, so it works
-   * as a fixed window for rate limiting.
+   * as a fixed window for rate limiting. Numbers are in seconds.
    */
   ttl?: Duration | undefined
   /** Returns `{ value, ttl }`, with the remaining TTL in seconds, instead of just the new value. @defaultValue false */
@@ -182,7 +182,7 @@ export interface LoadingOptions extends DeprecatedLoadingOptions {
   ttl?: Duration | undefined
   /**
    * Enables sliding expiration: the loaded value expires when it hasn't been read for this long. Its total lifetime is
-   * unlimited unless you also pass `ttl`.
+   * unlimited unless you also pass `ttl`. Numbers are in seconds.
    */
   sliding?: Duration | undefined
   /**
@@ -192,31 +192,40 @@ export interface LoadingOptions extends DeprecatedLoadingOptions {
   tags?: readonly string[] | undefined
   /**
    * How long this caller waits before it gets a `CacheLoadError` with the code `TIMEOUT`. The load keeps running, and
-   * its result may still be cached.
+   * its result may still be cached. Numbers are in seconds.
    *
    * @defaultValue no limit
    */
   timeout?: Duration | undefined
   /**
    * How long this caller waits for a fresh value before falling back to the stale one. It applies only within the
-   * `staleIfError` window.
+   * `staleIfError` window. Numbers are in seconds.
    *
    * @defaultValue no limit
    */
   softTimeout?: Duration | undefined
-  /** How long an expired value can still be returned while a fresh one loads in the background. @defaultValue 0 */
+  /**
+   * How long an expired value can still be returned while a fresh one loads in the background. Numbers are in seconds.
+   *
+   * @defaultValue 0
+   */
   staleWhileRevalidate?: Duration | undefined
-  /** How long an expired value can still be returned if the load fails or exceeds `timeout`. @defaultValue 0 */
+  /**
+   * How long an expired value can still be returned if the load fails or exceeds `timeout`. Numbers are in seconds.
+   *
+   * @defaultValue 0
+   */
   staleIfError?: Duration | undefined
   /**
    * A hit triggers a background refresh if the entry's remaining TTL is less than this. If `refreshAhead` isn't shorter
-   * than the full TTL, half the TTL is used instead.
+   * than the full TTL, half the TTL is used instead. Numbers are in seconds.
    *
    * @defaultValue 0
    */
   refreshAhead?: Duration | undefined
   /**
-   * How long to cache a loader's error. During that time, callers get the same error without a new load.
+   * How long to cache a loader's error. During that time, callers get the same error without a new load. Numbers are in
+   * seconds.
    *
    * @defaultValue 0
    */
