@@ -1,18 +1,18 @@
 name: Bug report
-description: Something does not do what its documentation says
+description: Something doesn't work as documented
 labels: [bug]
 body:
   - type: textarea
     id: happened
     attributes:
       label: What happened, and what did you expect?
-      description: Include the whole error, with its `code`.
+      description: Include the full error and its `code`.
     validations:
       required: true
   - type: textarea
     id: reproduction
     attributes:
-      label: The shortest program that shows it
+      label: Minimal reproduction
       render: ts
     validations:
       required: true
@@ -20,6 +20,6 @@ body:
     id: versions
     attributes:
       label: Versions
-      placeholder: "@mtaio/core 1.7.0, Node 22.1, Valkey 8.0"
+      placeholder: "@mtaio/core 1.7.0, Node.js 22.1, Valkey 8.0"
     validations:
       required: true

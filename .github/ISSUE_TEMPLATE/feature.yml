@@ -1,12 +1,12 @@
 name: Feature request
-description: Something that mtaio should do
+description: Suggest a feature or improvement
 labels: [enhancement]
 body:
   - type: textarea
     id: problem
     attributes:
       label: What are you trying to do?
-      description: The problem first. What do you do today instead?
+      description: Describe the problem and how you work around it today.
     validations:
       required: true
   - type: textarea
