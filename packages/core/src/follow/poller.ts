@@ -252,8 +252,8 @@ export class Poller implements Guarded {
   }
 
   /**
-   * Expires every entry that depends on a watched table, for all processes. This repeats for as long as polling is
-   * behind the database, because loads keep caching new entries.
+   * Expires the shared entries that depend on watched tables, except for tables that another process has polled
+   * recently. This repeats for as long as polling is behind the database, because loads keep caching new entries.
    */
   #expireShared(): void {
     this.#sharedExpiryAt = this.#nextSharedExpiry()

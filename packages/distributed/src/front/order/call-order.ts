@@ -232,9 +232,9 @@ export class CallOrder implements QueueOwner {
     return new Promise((resolve, reject) => {
       const caller = { resolve: resolve as Caller['resolve'], reject }
       const backlog = this.entries.client.admission.backlogFor(weightOf(request))
-      // Loaded values and transaction commits (`'conditional'`) are accepted even if pending writes have reached their
-      // memory limit. These two kinds never queue for a concurrency slot, so each one holds memory only until it times
-      // out.
+      // Conditional writes, such as loaded values and transaction commits, are accepted even if pending writes have
+      // reached their memory limit. They never queue for a concurrency slot, so each one holds memory only until it
+      // finishes or times out.
       const refusal = request.kind === 'conditional' ? undefined : backlog.refusal()
       if (refusal === undefined) this.#submit(key, request, this.#submission(call, validation), caller, backlog)
       else this.#refuse(key, request, call, refusal, caller)
