@@ -358,7 +358,7 @@ describe('hostile bytes', () => {
     ['a record with more names than bytes', [0xd4, 0x72, 0x40, 0xdd, 0x7f, 0, 0, 0], /cut short|name/],
     ['a record with a name that is no text', [0xd4, 0x72, 0x40, 0x91, 0x91, 1, 1], /property/],
     ['an extension of another program', [0xd4, 0x65, 0, 0x93, ...text('Error'), ...text('x'), 0xc0], /extension/],
-    ['something after the value', [0x90, 0x90], /follows/],
+    ['something after the value', [0x90, 0x90], /extra bytes after the value/],
     ['nothing', [], /cut short/],
     ['an unknown kind of value', [0x81, ...text('constructor'), 0x90], /kind/],
     ['a regular expression that is none', [0x81, ...text('regexp'), 0x92, ...text('('), ...text('g')], /./],
