@@ -25,6 +25,8 @@ describe.runIf(requireRedis())('locks beside a near cache', () => {
   it('make few attempts to connect while a full server turns the subscription away', async () => {
     const server = await startRedisServer()
     const proxy = await FaultProxy.open(server.port)
+    // The 250 ms between attempts count from the first subscription, so the measurement has to include it.
+    const startedAt = performance.now()
     const cache = openCache([proxy], NEAR)
     errorsOf(cache)
     await cache.set('bystander', 1)
@@ -35,9 +37,9 @@ describe.runIf(requireRedis())('locks beside a near cache', () => {
     await admin.call('CONFIG', 'SET', 'maxclients', '2')
     expect(await admin.call('CLIENT', 'KILL', 'TYPE', 'pubsub')).toBe(1)
 
-    const [acceptedBefore, startedAt] = [proxy.accepted, performance.now()]
+    const acceptedBefore = proxy.accepted
     for (let count = 0; count < 100; count++) await withLock(cache, 'k', () => {})
-    // The limit is a rate, so a slow machine is allowed more attempts.
+    // The limit is a rate, so a slow machine is allowed more attempts. Replacing the command connection takes two.
     const seconds = (performance.now() - startedAt) / 1000
     expect(proxy.accepted - acceptedBefore).toBeLessThanOrEqual(2 + 4 * seconds)
     expect(await isNearHit(cache, 'bystander')).toBe(false)
