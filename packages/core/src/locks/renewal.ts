@@ -10,8 +10,8 @@ import type { Lock } from './lock.js'
  */
 const VALID_FRACTION = 0.9
 /** A renewal after a third of the TTL leaves time for several more attempts. */
-const RENEWAL_FRACTION = 1 / 3
-const RETRY_FRACTION = 0.1
+const RENEWALS_PER_TTL = 3
+const RETRIES_PER_TTL = 10
 /**
  * The maximum time between renewals, in ms. Even long TTLs need frequent renewals, because that's how a removed lock is
  * detected.
@@ -56,11 +56,11 @@ export class Renewal {
     this.#cancelExpiry?.()
     // Expiration needs its own timer, because a renewal may still be waiting for a response when the lock expires.
     this.#cancelExpiry = this.#at(this.#validUntil, () => this.#expire())
-    this.#renewAfter(sentAt, RENEWAL_FRACTION)
+    this.#renewAfter(sentAt, RENEWALS_PER_TTL)
   }
 
-  #renewAfter(start: number, fraction: number): void {
-    const interval = Math.min(this.lock.ttl * fraction, MAX_RENEWAL_INTERVAL)
+  #renewAfter(start: number, attemptsPerTtl: number): void {
+    const interval = Math.min(this.lock.ttl / attemptsPerTtl, MAX_RENEWAL_INTERVAL)
     this.#cancelRenewal = this.#at(start + interval, () => void this.#renew())
   }
 
@@ -76,7 +76,7 @@ export class Renewal {
       else this.#lose('the lock was removed by clear(), eviction, or data loss on a server: stop the work')
     } catch (error) {
       this.#failure = error
-      if (!this.#isStopped) this.#renewAfter(this.clock.now(), RETRY_FRACTION)
+      if (!this.#isStopped) this.#renewAfter(this.clock.now(), RETRIES_PER_TTL)
     }
   }
 

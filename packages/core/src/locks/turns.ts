@@ -36,10 +36,13 @@ const REQUEST_TTL = '1500ms'
  * other clients have had a chance to acquire it.
  */
 const MAX_GAP = 50
-/** How long a client backs off after another client requests the lock, in milliseconds. */
-const YIELD_TIME = MAX_PAUSE + MAX_GAP
 /** The maximum number of recently released locks that each namespace tracks. */
 const MAX_REMEMBERED = 1000
+
+/** Returns the time until which a client backs off after it releases a lock that another client requested. */
+function backoffEnd(releasedAt: number): number {
+  return releasedAt + MAX_PAUSE + MAX_GAP
+}
 
 /** A run of consecutive acquisitions of a lock by one client. */
 interface Turn {
@@ -90,7 +93,7 @@ export class Turns {
   /** The time until which this client avoids the lock, so that another client can acquire it. */
   get yieldsUntil(): number {
     const turn = this.#client.released.get(this.key)
-    return turn?.isRequested ? turn.releasedAt + YIELD_TIME : LONG_AGO
+    return turn?.isRequested ? backoffEnd(turn.releasedAt) : LONG_AGO
   }
 
   isOtherClient(token: string | undefined): boolean {
@@ -146,7 +149,7 @@ export class Turns {
     const { released } = this.#client
     const now = this.clock.now()
     for (const [key, { releasedAt }] of released) {
-      if (released.size < MAX_REMEMBERED && now < releasedAt + YIELD_TIME) break
+      if (released.size < MAX_REMEMBERED && now < backoffEnd(releasedAt)) break
       released.delete(key)
     }
     this.#turn!.releasedAt = now
