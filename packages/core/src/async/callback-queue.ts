@@ -37,7 +37,12 @@ export class CallbackQueue {
   /** Whether async operations must pause. Every cache hit reads this, so it's a field rather than a getter. */
   isBacklogFull = false
   #waiting: (() => unknown)[] = []
-  readonly #running = new Set<Promise<unknown>>()
+  /** The number of async callbacks in flight. */
+  #running = 0
+  /** The callbacks in flight that started after the latest `flush`. */
+  readonly #unflushed = new Set<Promise<unknown>>()
+  /** Resolves once the callbacks that started before the latest `flush` have finished. */
+  #flushed: Promise<void> | undefined
   #isDraining = false
   #budget = CALLBACKS_PER_TURN
   /**
@@ -103,10 +108,14 @@ export class CallbackQueue {
     }
     if (this.#waiting.length > 0 && this.#pause) await this.#pause
     const timedOut = (): CacheError => {
-      const text = `stopped waiting for ${this.#running.size} onEvicted calls after 10 seconds: await slow work separately`
+      const text = `stopped waiting for ${this.#running} onEvicted calls after 10 seconds: await slow work separately`
       return new CacheError(text, { code: 'TIMEOUT' })
     }
-    await withTimeout(systemClock, Promise.all(this.#running), FLUSH_TIMEOUT, timedOut).catch(this.failed)
+    // Build on the previous flush. If each one subscribed to every callback, loaders that await `flush` would take
+    // quadratic time and memory. Discard the results, or each array would keep the previous one in memory.
+    this.#flushed = Promise.all([this.#flushed, ...this.#unflushed]).then(() => undefined)
+    this.#unflushed.clear()
+    await withTimeout(systemClock, this.#flushed, FLUSH_TIMEOUT, timedOut).catch(this.failed)
   }
 
   #checkBacklog(): void {
@@ -141,8 +150,12 @@ export class CallbackQueue {
       done++
       const running = callSafely(call, this.failed)
       if (running) {
-        this.#running.add(running)
-        void running.then(() => this.#running.delete(running))
+        this.#running++
+        this.#unflushed.add(running)
+        void running.then(() => {
+          this.#running--
+          this.#unflushed.delete(running)
+        })
       }
     }
     this.#waiting.splice(0, done)

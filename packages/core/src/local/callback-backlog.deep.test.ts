@@ -77,6 +77,25 @@ describe('the backlog stays bounded', () => {
   )
 })
 
+it('thousands of loaders can await flush() while thousands of write-backs are in flight', () =>
+  expectCalls(
+    5000,
+    `const saved = new Map()
+    const cache = new TTLCache({
+      maxSize: 1,
+      async onEvicted(key, value) {
+        await new Promise(setImmediate)
+        saved.set(key, value)
+      },
+    })
+    cache.sync.set('k0', 0)
+    for (let i = 0; i < 5000; i++) {
+      cache.sync.set('k' + (i + 1), i + 1)
+      const load = ({ key }) => cache.flush().then(() => saved.get(key))
+      cache.getOrSet('k' + i, load).then((value) => value === i && calls++)
+    }`,
+  ))
+
 it("writes don't wait for fake timers, and close() delivers the whole backlog", async () => {
   vi.useFakeTimers()
   onTestFinished(() => void vi.useRealTimers())

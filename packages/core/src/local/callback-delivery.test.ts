@@ -14,6 +14,28 @@ it('close() reports the callbacks that it stops waiting for', async () => {
   expect(errors).toMatchObject([{ code: 'TIMEOUT', message: expect.stringContaining('2 onEvicted') }])
 })
 
+it('overlapping flush() calls each wait for all earlier callbacks, but not for later ones', async () => {
+  const finish = new Map<string, () => void>()
+  const cache = new TTLCache({
+    evictionReasons: ['deleted'],
+    onEvicted: (key) => new Promise<void>((resolve) => finish.set(key, resolve)),
+  })
+  const flushed: string[] = []
+  for (const key of ['a', 'b', 'c']) {
+    await cache.set(key, 1)
+    await cache.delete(key)
+    void cache.flush().then(() => flushed.push(key))
+  }
+  async function flushedAfter(key: string) {
+    finish.get(key)!()
+    await new Promise(setImmediate)
+    return flushed
+  }
+  expect(await flushedAfter('b')).toEqual([])
+  expect(await flushedAfter('a')).toEqual(['a', 'b'])
+  expect(await flushedAfter('c')).toEqual(['a', 'b', 'c'])
+})
+
 it.each(['onEvicted', 'a listener'])('%s can request the key whose loader caused the eviction', async (kind) => {
   vi.useFakeTimers()
   let requested: Promise<unknown> | undefined
