@@ -27,7 +27,7 @@ export const CONTENDERS: Readonly<Record<string, (servers: Servers) => Promise<A
   'mtaio in memory': ({ postgres }) => mtaio(postgres, new TTLCache()),
   'mtaio on Redis': ({ postgres, redisPort }) => mtaio(postgres, onRedis(redisPort, false)),
   'mtaio with a near cache': ({ postgres, redisPort }) => mtaio(postgres, onRedis(redisPort, true)),
-  'TypeORM, removed by hand after the commit': typeOrm,
+  'TypeORM, invalidated manually after commit': typeOrm,
   'prisma-extension-redis, `invalidateOnWrite`': prismaExtension,
 }
 

@@ -80,7 +80,7 @@ export const SUITES = {
 export type SuiteName = keyof typeof SUITES
 
 /** Whose entries are weighed on the server. */
-export const WEIGHED: Lineup = { mtaio: 'mtaio', ioredis: 'JSON by hand', bentocache: 'BentoCache' }
+export const WEIGHED: Lineup = { mtaio: 'mtaio', ioredis: 'Plain JSON', bentocache: 'BentoCache' }
 
 /** Hand-written code keeps no copies, so the baseline uses only the first server. */
 function replicated(title: string, client: ClientName): Suite {

@@ -20,7 +20,7 @@ export const CONTENDERS = {
     open: async (backends) => (await import('./mtaio.js')).mtaio(backends, 'shared pool'),
   },
   ioredis: {
-    title: 'ioredis by hand',
+    title: 'ioredis cache-aside',
     followsPostgres: false,
     open: async (backends) => (await import('./ioredis.js')).handWritten(backends),
   },
