@@ -101,7 +101,8 @@ export class CallbackQueue {
 
   /** Runs the backlog and waits for the callbacks in flight. After 10 seconds, it reports an error and resolves. */
   async flush(): Promise<void> {
-    if (!this.#isDraining) {
+    // Starting a new turn sets timers, which would pile up if a loop flushed an empty queue after every write.
+    if (!this.#isDraining && this.#waiting.length > 0) {
       this.#phase = 'idle'
       this.#checkBacklog()
       this.drain()

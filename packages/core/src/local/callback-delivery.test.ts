@@ -36,6 +36,18 @@ it('overlapping flush() calls each wait for all earlier callbacks, but not for l
   expect(await flushedAfter('c')).toEqual(['a', 'b', 'c'])
 })
 
+it("a loop that awaits flush() after each write doesn't accumulate timers", async () => {
+  vi.useFakeTimers()
+  const cache = new TTLCache({ maxSize: 1, onEvicted: async () => undefined })
+  await cache.setMany({ a: 1, b: 2 })
+  const timers = vi.getTimerCount()
+  for (let index = 0; index < 100; index++) {
+    await cache.set(`k${index}`, index)
+    await cache.flush()
+  }
+  expect(vi.getTimerCount()).toBe(timers)
+})
+
 it.each(['onEvicted', 'a listener'])('%s can request the key whose loader caused the eviction', async (kind) => {
   vi.useFakeTimers()
   let requested: Promise<unknown> | undefined
