@@ -30,6 +30,8 @@ it.each([
   'async (gr\\u00F6\\u00DFe) => 1',
   'async \\u{20BB7} => 1',
   'async (réeval) => 1',
+  'async (id) => id.arguments ?? id?.eval ?? 1',
+  'async function (id) { return { arguments: 1, eval: 2 } }',
 ])('invalidates a result that was loaded through map: %j', async (source) => {
   const cache = new TTLCache()
   const find = withCache(cache, { namespace: 'user' })(evaluate(source))
@@ -48,6 +50,10 @@ it.each([
   'async function (id) { return /"/ && arguments[1] || /"/ }',
   `async function (id) { return \`\${arguments[1]}\` }`,
   'async function (id) { return eval("arguments[1]") }',
+  'async function (id) { return [...arguments][1] }',
+  'async function (id) { return { arguments }.arguments[1] }',
+  'async function (id) { return (id ? // yes,\n arguments : [])[1] }',
+  'function find(id) { return find.arguments[1] }',
   '(async (id, other = 0) => other).bind(null)',
 ])('includes every argument that the function can read in the key: %j', async (source) => {
   const find = withCache(new TTLCache())(evaluate(source))

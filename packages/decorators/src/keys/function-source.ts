@@ -14,6 +14,8 @@ const PARENTHESIZED_ARROW = /^(async\s*)?\(/
  */
 const FIXED_PARAMETERS = /^(?:[^('"`[/=]|"")*\((?:[\p{ID_Continue}$\\\s,{}:]|"")*\)/u
 const READS_ANY_ARGUMENT = /(?<!\p{ID_Continue})(arguments|eval|native code)(?!\p{ID_Continue})/u
+/** Matches `arguments` or `eval` as a property name, as in `redis.eval` and `{ arguments: 1 }`, but not in a spread. */
+const PROPERTY_NAME = /(?<!\.)\.(arguments|eval)|[{,]\s*(arguments|eval)\s*:/g
 const THIS = /(?<!\p{ID_Continue})this(?!\p{ID_Continue})/u
 
 /** Whether the function can read only its first `length` arguments. */
@@ -21,7 +23,11 @@ export function hasFixedParameters(fn: AnyFunction): boolean {
   const isFixed = (code: string): boolean =>
     (SINGLE_PARAMETER_ARROW.test(code) || FIXED_PARAMETERS.test(code)) && !READS_ANY_ARGUMENT.test(code)
   const source = Function.prototype.toString.call(fn)
-  return isFixed(source) || isFixed(bareCodeOf(source))
+  if (isFixed(source)) return true
+  const code = bareCodeOf(source)
+  // Outside strict mode, a plain `function` can read its arguments through a property, as in `find.arguments`.
+  const isPlainFunction = 'prototype' in fn
+  return isFixed(isPlainFunction ? code : code.replace(PROPERTY_NAME, ' '))
 }
 
 /** Whether the function may read the `this` of its call, which an arrow function can't. */
