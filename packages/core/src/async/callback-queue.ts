@@ -101,9 +101,10 @@ export class CallbackQueue {
 
   /** Runs the backlog and waits for the callbacks in flight. After 10 seconds, it reports an error and resolves. */
   async flush(): Promise<void> {
-    // Starting a new turn sets timers, which would pile up if a loop flushed an empty queue after every write.
-    if (!this.#isDraining && this.#waiting.length > 0) {
-      this.#phase = 'idle'
+    if (!this.#isDraining) {
+      // Extend the current turn if possible. A new one sets timers, which would pile up in a loop that keeps flushing.
+      if (this.#phase === 'synchronous' || this.#phase === 'counting') this.#budget = CALLBACKS_PER_TURN
+      else this.#phase = 'idle'
       this.#checkBacklog()
       this.drain()
     }

@@ -106,6 +106,31 @@ it("writes don't wait for fake timers, and close() delivers the whole backlog", 
   expect(calls).toBe(210_000)
 })
 
+it('callbacks run immediately after flush(), however many ran before it', async () => {
+  let calls = 0
+  const cache = new TTLCache({ maxSize: 1, onEvicted: () => void calls++ })
+  for (let index = 0; index <= 100_500; index++) {
+    await cache.set(`k${index}`, index)
+    if (index === 99_000) await cache.flush()
+  }
+  expect(calls).toBe(100_500)
+})
+
+it('flush() resumes delivery after an endless loop', async () => {
+  let writes = 0
+  const write = () => cache.sync.set(`k${writes++}`, 1)
+  let onEvicted = write
+  const cache: TTLCache = new TTLCache({ maxSize: 1, onEvicted: () => onEvicted() })
+  const reported = new Promise((resolve) => cache.on('error', resolve))
+  write()
+  write()
+  expect(await reported).toMatchObject({ code: 'CALLBACK_LOOP' })
+  onEvicted = vi.fn()
+  await cache.flush()
+  write()
+  expect(onEvicted).toHaveBeenCalledOnce()
+})
+
 it.each([
   ['writes twice', '() => { write(); write() }'],
   ['awaits two writes', 'async () => { await null; await write(); await write() }'],
