@@ -46,7 +46,8 @@ export function querySavings({ requests, moderateRequests, quietRequests, second
     `Query caching reduces database load under steady, read-heavy traffic but can increase it when traffic is low. ` +
     `In an [online store benchmark](docs/performance.md#query-caching) with 1% writes, database CPU time ` +
     `was ${relativeCpu(cached, plain)} of the uncached baseline at ${count(requests / seconds)} requests per second (rps), ` +
-    `${relativeCpu(cached.moderate, plain.moderate)} at ${count(moderateRequests / seconds)} rps, ` +
+    `starting from an empty cache. With a warm cache, it was ` +
+    `${relativeCpu(cached.moderate, plain.moderate)} at ${count(moderateRequests / seconds)} rps ` +
     `and ${relativeCpu(cached.quiet, plain.quiet)} at ${count(quietRequests / seconds)} rps ` +
     `(${relativeCpu(cached.unrelatedCommits, plain.unrelatedCommits)} with constant unrelated writes).`
   )
