@@ -10,6 +10,7 @@ export const COMMITS = {
   '1.5.0': '1c5b10c',
   '1.6.0': 'd787e32',
   '1.7.0': '326dd0c',
+  '1.8.0': '571a9b1',
 } as const
 
 export type ReleaseVersion = keyof typeof COMMITS
