@@ -2,6 +2,7 @@
 import type { Cache } from '../cache.js'
 import { isLocal } from '../interop/description.js'
 import { TTLCache } from '../local/ttl-cache.js'
+import { claimed } from './namespace.js'
 
 const MAX_LOCAL_RECORDS = 10_000
 
@@ -16,7 +17,7 @@ const companions = new WeakMap<object, Cache>()
  * cache. Otherwise, it would displace entries, and most eviction policies would drop a new record immediately.
  */
 export function bookkeepingFor<T>(cache: Cache, name: string): Cache<T> {
-  if (!isLocal(cache)) return cache.namespace<T>(name)
+  if (!isLocal(cache)) return claimed(cache.namespace<T>(name))
   const companion = companions.get(cache.sync) ?? new TTLCache({ maxSize: MAX_LOCAL_RECORDS })
   companions.set(cache.sync, companion)
   return companion.namespace<T>(name)

@@ -2,6 +2,7 @@
 import { CacheConfigError } from '@mtaio/exceptions'
 import type { Cache, SetOptions } from '../cache.js'
 import { checkKnownOptions, invalid, type Listed, quoted } from '../input/checks.js'
+import { findNamespace } from '../interop/namespaces.js'
 import { openOriginals } from '../interop/originals.js'
 
 /**
@@ -16,7 +17,7 @@ export function namespaceFor<T, Given extends object, Known extends string>(
   known: readonly Known[] = [],
 ): Cache<T> {
   checkArguments(cache, name, options === undefined ? {} : options, known)
-  return cache.namespace<T>(name)
+  return claimed(cache.namespace<T>(name))
 }
 
 /** Like `namespaceFor`, but opens the namespace with `originals: true`, for data that can't be reloaded. */
@@ -27,7 +28,14 @@ export function originalsFor<T, Given extends object, Known extends string>(
   known: readonly Known[],
 ): Cache<T> {
   checkArguments(cache, name, options, known)
-  return openOriginals<T>(cache, name)
+  return claimed(openOriginals<T>(cache, name))
+}
+
+/** Marks an adapter's namespace, so that clearing it doesn't warn about a `withCache` prefix with the same name. */
+export function claimed<T>(handle: Cache<T>): Cache<T> {
+  const namespace = findNamespace(handle)
+  if (namespace) namespace.isClaimed = true
+  return handle
 }
 
 function checkArguments(cache: Cache, name: string, options: object, known: readonly string[]): void {

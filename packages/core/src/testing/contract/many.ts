@@ -49,12 +49,12 @@ export const batches: Checks = {
 
   "an entry's own TTL and options overrule those of the call, one by one": async (cache, { advance }) => {
     const entries = [
-      ['ttl', 1, 1_000],
+      ['ttl', 1, '1000s'],
       ['tags', 2, { tags: ['own'] }],
       ['instant', 3, { expiresAt: Date.now() + 1_000_000 }],
       ['plain', 4],
       ['past', 5, { expiresAt: new Date(0) }],
-      ['no tags', 6, { ttl: 1_000, tags: [] }],
+      ['no tags', 6, { ttl: '1000s', tags: [] }],
     ] as const
     const values = () => valuesOf(cache, ...entries.map(([key]) => key))
     await cache.set('past', 'old')

@@ -83,7 +83,7 @@ export const transactions: Checks = {
         [A, 1, '10s'],
         [B, 1, { tags: ['t'] }],
       ])
-      await txn.touch(C, 1_000)
+      await txn.touch(C, '1000s')
     })
     await advance(10_000)
     equal(await all(cache), [undefined, 1, 1])
@@ -98,13 +98,19 @@ export const transactions: Checks = {
     cache,
     { advance },
   ) => {
+    // Commit first, so that the disposal below doesn't warn about a forgotten commit.
+    const first = cache.transaction()
+    await first.set(A, 'committed')
+    await first.commit()
+    await first[Symbol.asyncDispose]()
+    equal(await cache.get(A), 'committed')
     await cache.set(A, 'kept', 10)
     cache.resetStats()
     for (const end of ['rollback', Symbol.asyncDispose] as const) {
       const txn = cache.transaction()
       await txn.get(A)
       await txn.get(B)
-      await txn.touch(A, 1_000)
+      await txn.touch(A, '1000s')
       await txn.set(B, 1)
       await txn[end]()
     }
@@ -112,11 +118,6 @@ export const transactions: Checks = {
     equal([hits, misses, sets, await cache.peek(A), await cache.has(B)], [0, 0, 0, 'kept', false])
     await advance(10_000)
     equal(await cache.has(A), false)
-    const txn = cache.transaction()
-    await txn.set(A, 'committed')
-    await txn.commit()
-    await txn[Symbol.asyncDispose]()
-    equal(await cache.get(A), 'committed')
   },
 
   'a commit that has begun is applied, also if the transaction is disposed of meanwhile': async (cache) => {

@@ -276,7 +276,7 @@ export const twoClients: Checks = {
   'a renewal by A does not undo a write of B': async (a, { second: b, settle, advance }) => {
     await a.set('k', 'old', { sliding: 100 })
     await advance(60_000)
-    await Promise.all([a.get('k'), b.set('k', 'new', 1_000)])
+    await Promise.all([a.get('k'), b.set('k', 'new', '1000s')])
     await settle()
     await advance(500_000)
     equal([await a.get('k'), await b.get('k')], ['new', 'new'])
