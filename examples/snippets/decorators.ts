@@ -2,7 +2,7 @@
 import { TTLCache } from '@mtaio/core'
 import { withCache } from '@mtaio/decorators'
 
-const cache = new TTLCache<string>()
+const cache = new TTLCache<string>({ maxSize: 1000 })
 let runs = 0
 
 const expensiveOperation = withCache(cache)(async function expensiveOperation(param: string): Promise<string> {
@@ -19,14 +19,20 @@ await expensiveOperation('a')
 console.log(runs) // → 2
 
 class Users {
-  @withCache(cache, { ttl: '5m' })
+  constructor(readonly tenant: string) {}
+
+  // Without `keyThis`, all instances would share their results.
+  @withCache(cache, { ttl: '5m', keyThis: (self: Users) => self.tenant })
   async find(id: number): Promise<string> {
     runs++
     return `user ${id}`
   }
 }
 
-const users = new Users()
+const users = new Users('acme')
 // Concurrent calls share one run.
 console.log((await Promise.all([users.find(1), users.find(1)])).join(', ')) // → user 1, user 1
 console.log(runs) // → 3
+
+await new Users('globex').find(1)
+console.log(runs) // → 4

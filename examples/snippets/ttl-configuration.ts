@@ -2,8 +2,8 @@
 import { TTLCache } from '@mtaio/core'
 
 // Short for data that changes often, long for stable data.
-const volatileCache = new TTLCache<string>({ defaultTtl: '1m' })
-const stableCache = new TTLCache<string>({ defaultTtl: '1h' })
+const volatileCache = new TTLCache<string>({ maxSize: 1000, defaultTtl: '1m' })
+const stableCache = new TTLCache<string>({ maxSize: 1000, defaultTtl: '1h' })
 
 await volatileCache.set('price', '12.30')
 await stableCache.set('country', 'CH')

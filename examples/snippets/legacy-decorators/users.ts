@@ -2,27 +2,33 @@
 import { TTLCache } from '@mtaio/core'
 import { withCache } from '@mtaio/decorators'
 
-const cache = new TTLCache<string>()
+const cache = new TTLCache<string>({ maxSize: 1000 })
 let runs = 0
 
 class Users {
-  @withCache(cache, { ttl: '5m' })
+  constructor(readonly tenant: string) {}
+
+  // Without `keyThis`, all instances would share their results.
+  @withCache(cache, { ttl: '5m', keyThis: (self: Users) => self.tenant })
   async find(id: number): Promise<string> {
     runs++
     return `user ${id}`
   }
 
-  @withCache(cache)
+  @withCache(cache, { keyThis: (self: Users) => self.tenant })
   get newest(): Promise<string> {
     runs++
     return Promise.resolve('user 3')
   }
 }
 
-const users = new Users()
+const users = new Users('acme')
 console.log(await users.find(1)) // → user 1
 console.log(await users.find(1)) // → user 1
 console.log(await users.find(2)) // → user 2
 console.log(await users.newest) // → user 3
 console.log(await users.newest) // → user 3
 console.log(runs) // → 3
+
+await new Users('globex').find(1)
+console.log(runs) // → 4

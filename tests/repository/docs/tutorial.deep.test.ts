@@ -1,5 +1,5 @@
 /** Follows docs/tutorial.md: its blocks are one program, and each command of its sessions prints what the page shows. */
-import { execFile, spawn } from 'node:child_process'
+import { type ChildProcess, execFile, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -39,6 +39,7 @@ it.runIf(requireRedis() && findProgram('curl'))('the shop stays current in memor
   })
   const redis = await startRedisServer()
   const ports = new Map([['6379', redis.port]])
+  const shops = new Map<string, ChildProcess>()
   const withOwnPorts = (text: string) => text.replace(/localhost:(\d+)/, (_, port) => `127.0.0.1:${ports.get(port)}`)
 
   async function run(command: string): Promise<string> {
@@ -50,6 +51,7 @@ it.runIf(requireRedis() && findProgram('curl'))('the shop stays current in memor
     ports.set(start.port!, await freePort())
     const env = { ...process.env, PORT: `${ports.get(start.port!)}`, CACHE_URL: withOwnPorts(start.url ?? '') }
     const shop = spawn(process.execPath, ['app.mjs'], { cwd: folder, env, stdio: ['ignore', 'pipe', 'inherit'] })
+    shops.set(start.port!, shop)
     onTestFinished(() => void shop.kill())
     return String(await once(shop.stdout, 'data'))
   }
@@ -63,7 +65,16 @@ it.runIf(requireRedis() && findProgram('curl'))('the shop stays current in memor
     expect(await run('curl localhost:3001/cart/1,2')).toContain(`Teapot ${price + 14}, Cup ${price} `)
   }
 
+  // A deployment: fetch keeps its connection alive, which must not delay the exit.
+  await (await fetch(withOwnPorts('http://localhost:3001/cart/1,2'))).text()
+  shops.get('3001')!.kill('SIGTERM')
+  await once(shops.get('3001')!, 'exit')
+  await run('CACHE_URL=redis://localhost:6379 PORT=3001 node app.mts &')
+  expect(await run('curl localhost:3001/cart/1,2')).toMatch(/^Teapot 18, Cup 4 /)
+
   // The page ends by promising that the shop outlives its cache.
   await redis.stop()
   expect(await run('curl localhost:3002/cart/1,2')).toMatch(/^Teapot 18, Cup 4 /)
+  expect(await put('3002', 2, 6)).toBe('saved\n')
+  expect(await run('curl localhost:3002/cart/1,2')).toMatch(/^Teapot 18, Cup 6 /)
 })

@@ -26,7 +26,7 @@ export type CacheUrl = string | URL | NodeInput | readonly NodeInput[] | null | 
  * @throws `CacheConfigError` if an option is invalid or the address isn't recognized. An unrecognized address is left
  *   out of the message because it may contain a secret.
  * @example
- * const users = createCache(process.env.CACHE_URL, { defaultTtl: '5m', maxBytes: '256mb' })
+ * const users = createCache(process.env.CACHE_URL, { namespace: 'users', defaultTtl: '5m', maxBytes: '256mb' })
  * const user = await users.getOrSet('user:7', () => db.findUser(7))
  */
 export function createCache<T = any>(url?: CacheUrl, options: CreateCacheOptions<T> = {}): Cache<T> {
