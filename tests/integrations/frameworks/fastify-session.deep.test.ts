@@ -1,5 +1,6 @@
 /** The store of `@mtaio/core/express-session` in Fastify, whose session plugin takes the same stores. */
 import { createRequire } from 'node:module'
+import type { SessionStore as FastifyStore } from '@fastify/session'
 import type { Cache } from '@mtaio/core'
 import { SessionStore } from '@mtaio/core/express-session'
 import fastify from 'fastify'
@@ -10,12 +11,16 @@ import { KINDS, sharedCaches } from '../adapters/shared-cache.js'
 const require = createRequire(import.meta.url)
 const { open } = sharedCaches()
 
-function serve(cache: Cache, maxAge: number | undefined, gate: Gate) {
+const CURRENT = '@fastify/session'
+/** The last version that saves with `set` instead of `compareAndSet`. */
+const PREVIOUS = 'fastify-session-11.1'
+
+function serve(plugin: string, cache: Cache, maxAge: number | undefined, gate = new Gate(), disableTouch = false) {
   const app = fastify()
   app.register(require('@fastify/cookie'))
   const secret = 'a secret with at least 32 characters'
-  app.register(require('@fastify/session'), {
-    store: new SessionStore(cache),
+  app.register(require(plugin), {
+    store: new SessionStore(cache, { disableTouch }) satisfies FastifyStore,
     secret,
     cookie: { secure: false, maxAge },
   })
@@ -34,46 +39,73 @@ function serve(cache: Cache, maxAge: number | undefined, gate: Gate) {
   return app
 }
 
-describe.each(KINDS.flatMap((kind) => [[kind, undefined] as const, [kind, 3_600_000] as const]))(
-  'servers over %s, maxAge %s',
-  (kind, maxAge) => {
-    async function loggedIn() {
-      const gate = new Gate()
-      const caches = await open(kind)
-      const apps = caches.map((cache) => serve(cache, maxAge, gate))
-      const cookie = String((await apps[0]!.inject('/login')).headers['set-cookie']).split(';')[0]!
-      const read = async (server: number, url: string) =>
-        (await apps[server]!.inject({ url, headers: { cookie } })).body
-      return { gate, read, sessions: caches[0].namespace('session') }
-    }
+/** Returns a function that sends requests and keeps the session cookie between them. */
+function openBrowser() {
+  let cookie = ''
+  return async (app: ReturnType<typeof serve>, url: string): Promise<string> => {
+    const { body, headers } = await app.inject({ url, headers: { cookie } })
+    cookie = String(headers['set-cookie'] ?? cookie).split(';')[0]!
+    return body
+  }
+}
 
-    it('share logins, changes and logouts', async () => {
-      const { read } = await loggedIn()
-      expect([await read(1, '/'), await read(1, '/rename'), await read(0, '/')]).toEqual(['ada', 'grace', 'grace'])
-      await read(1, '/logout')
-      expect(await read(0, '/')).toBe('nobody')
-    })
+describe.each(KINDS)('@fastify/session on %s', (kind) => {
+  it.each([false, true])('keeps logins and logouts from 11.1, with disableTouch: %s', async (disableTouch) => {
+    const [oldCache, newCache] = await open(kind)
+    const before = serve(PREVIOUS, oldCache, 3_600_000, undefined, disableTouch)
+    const after = serve(CURRENT, newCache, 3_600_000, undefined, disableTouch)
+    const [ada, bob, eve, visitor] = [openBrowser(), openBrowser(), openBrowser(), openBrowser()]
+    const users = () => Promise.all([ada, bob, eve, visitor].map((visit) => visit(after, '/')))
+    await Promise.all([ada(before, '/login'), bob(before, '/login?user=bob'), eve(before, '/login?user=eve')])
+    await eve(before, '/logout')
+    expect(await users()).toEqual(['ada', 'bob', 'nobody', 'nobody'])
+    await Promise.all([ada(after, '/rename'), bob(after, '/login?user=admin')])
+    expect(await users()).toEqual(['grace', 'admin', 'nobody', 'nobody'])
+  })
+})
 
-    it('renew a session with each request', async () => {
-      const { read, sessions } = await loggedIn()
-      const { value: id } = await sessions.keys().next()
-      await sessions.touch(id, '10m')
-      await read(1, '/')
-      expect(await sessions.ttl(id)).toBeGreaterThan(3000)
-    })
-
-    it.each([
-      ['/?slow', '/logout', 'nobody'],
-      ['/rename?slow', '/logout', 'nobody'],
-      ['/?slow', '/rename', 'grace'],
-    ])('%s does not undo %s', async (slowPath, path, user) => {
-      const { read, gate } = await loggedIn()
-      const slow = read(0, slowPath)
-      await gate.reached
-      await read(1, path)
-      gate.open()
-      await slow
-      expect(await read(1, '/')).toBe(user)
-    })
-  },
+const SETUPS = [CURRENT, PREVIOUS].flatMap((plugin) =>
+  KINDS.flatMap((kind) => [undefined, 3_600_000].map((maxAge) => [plugin, kind, maxAge] as const)),
 )
+
+describe.each(SETUPS)('servers with %s on %s, maxAge %s', (plugin, kind, maxAge) => {
+  async function loggedIn() {
+    const gate = new Gate()
+    const caches = await open(kind)
+    const apps = caches.map((cache) => serve(plugin, cache, maxAge, gate))
+    const cookie = String((await apps[0]!.inject('/login')).headers['set-cookie']).split(';')[0]!
+    const read = async (server: number, url: string) => (await apps[server]!.inject({ url, headers: { cookie } })).body
+    return { gate, read, sessions: caches[0].namespace('session') }
+  }
+
+  it('share logins, changes and logouts', async () => {
+    const { read } = await loggedIn()
+    expect([await read(1, '/'), await read(1, '/rename'), await read(0, '/')]).toEqual(['ada', 'grace', 'grace'])
+    await read(1, '/logout')
+    expect(await read(0, '/')).toBe('nobody')
+  })
+
+  it('renew a session with each request', async () => {
+    const { read, sessions } = await loggedIn()
+    const { value: id } = await sessions.keys().next()
+    await sessions.touch(id, '10m')
+    await read(1, '/')
+    expect(await sessions.ttl(id)).toBeGreaterThan(3000)
+  })
+
+  it.each([
+    ['/?slow', '/logout', 'nobody'],
+    ['/rename?slow', '/logout', 'nobody'],
+    ['/?slow', '/rename', 'grace'],
+    ['/?slow', '/login', 'nobody'],
+    ['/rename?slow', '/login', 'nobody'],
+  ])('%s does not undo %s', async (slowPath, path, user) => {
+    const { read, gate } = await loggedIn()
+    const slow = read(0, slowPath)
+    await gate.reached
+    await read(1, path)
+    gate.open()
+    await slow
+    expect(await read(1, '/')).toBe(user)
+  })
+})

@@ -187,12 +187,21 @@ export class KeyChanges<T> {
    * @param seen - The entry that the caller just read or wrote. Passing it can save a read.
    */
   touch(key: string, ttlMs: number, call: StoreCall, seen?: Seen<T>): Promise<boolean> {
-    // Session stores call `touch` on every request. Skip tiny TTL changes for such data (`isOriginal`), because those
-    // writes would keep conflicting with other processes that are saving the session.
-    const tolerance = call.isOriginal ? Math.min(MAX_RENEWAL_TOLERANCE, ttlMs * RENEWAL_TOLERANCE_FRACTION) : 0
+    const tolerance = renewalTolerance(ttlMs, call)
     if (seen && Math.abs(this.entries.now() + ttlMs - seen.expiresAt) < tolerance) return Promise.resolve(true)
     const apply = (draft: Draft): boolean => draft.touch(ttlMs, tolerance)
     return this.#update(key, { needsValue: false, seen: seen?.found, apply }, call)
+  }
+
+  /** Like `touch`, but changes nothing and returns `false` unless the current value passes `test`. */
+  touchIf(key: string, test: (stored: T) => boolean, ttlMs: number, call: StoreCall, seen?: Seen<T>): Promise<boolean> {
+    const apply = (draft: Draft): boolean => {
+      if (!draft.isLive) return false
+      // The entry of a reused read may still be encrypted or compressed, so the draft can't decode it.
+      const value = seen !== undefined && draft.entry === seen.found?.entry ? seen.value : (draft.value() as T)
+      return test(value) && draft.touch(ttlMs, renewalTolerance(ttlMs, call))
+    }
+    return this.#update(key, { needsValue: true, seen: seen?.found, apply }, call)
   }
 
   /** Deletes a key and returns its value. A value that this client cannot decode is left for a client that can. */
@@ -251,6 +260,14 @@ export class KeyChanges<T> {
     else if (wasThere === true) this.reporter.deleted(key)
     return wasThere === true
   }
+}
+
+/**
+ * Session stores renew a session on every request. Tiny TTL changes are skipped for such data (`isOriginal`), because
+ * those writes would keep conflicting with other processes that are saving the session.
+ */
+function renewalTolerance(ttlMs: number, call: StoreCall): number {
+  return call.isOriginal ? Math.min(MAX_RENEWAL_TOLERANCE, ttlMs * RENEWAL_TOLERANCE_FRACTION) : 0
 }
 
 function throwIfFailed(operation: string, keys: readonly string[], { byKey: failed }: Failures): void {
