@@ -81,6 +81,16 @@ describe.each(requireRedis() ? ['memory', 'Redis'] : ['memory'])('Better Auth ov
     expect(await countValid([cookie])).toBe(0)
   })
 
+  it('keeps logins and logouts when the application restarts and another namespace is cleared', async () => {
+    const cache = await open()
+    const { post, sign } = openApp(cache)
+    const cookies = [await sign('up', 'ada'), await sign('up', 'bob'), undefined]
+    await post('sign-out', {}, cookies[0])
+    await cache.namespace('pages').clear()
+    const { countValid } = openApp(cache)
+    expect(await Promise.all(cookies.map((cookie) => countValid([cookie])))).toEqual([0, 1, 0])
+  })
+
   it('accepts a reset token once', async () => {
     const { post, sign, resetTokens } = openApp(await open())
     await sign('up', 'ada')

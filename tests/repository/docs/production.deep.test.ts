@@ -4,7 +4,9 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterEach, describe, expect, it } from 'vitest'
-import { requireRedis } from '#kit/servers/redis-server.js'
+import { startBackend } from '#kit/clients/every-backend.js'
+import { openCache } from '#kit/clients/open-cache.js'
+import { requireRedis, startRedisServer } from '#kit/servers/redis-server.js'
 import { makeCertificate, startSecureServer } from '../../../packages/distributed/test-support/secure-server.js'
 import { workspaceAlias } from '../../../scripts/lib/sources.mjs'
 import { runSnippet } from './run-snippet.js'
@@ -54,5 +56,21 @@ describe.runIf(requireRedis())('docs/production.md', () => {
       console.log(await careful.get('key'))`
     const code = `${snippet.code}\n${use}\n`
     expect(await runSnippet(root, { ...snippet, code }, workspaceAlias)).toEqual({ ok: true, output: 'value\n' })
+  })
+
+  it('builds with different fingerprints share invalidations, but not values', async () => {
+    const connect = await startBackend('Redis')
+    const [before, after] = [connect(), connect()]
+    await before.getOrSet('user:7', () => 'old shape', { fingerprint: 'build-41' })
+    const load = (value: string) => after.getOrSet('user:7', () => value, { fingerprint: 'build-42' })
+    expect([await load('new shape'), await load('unused')]).toEqual(['new shape', 'new shape'])
+    await before.delete('user:7')
+    expect(await load('updated')).toBe('updated')
+  })
+
+  it('getOrSet calls the loader if the password function rejects', async () => {
+    const password = () => Promise.reject(new Error('the secret store is down'))
+    const cache = openCache([await startRedisServer()], { password })
+    expect(await cache.getOrSet('k', () => 'loaded')).toBe('loaded')
   })
 })
