@@ -10,8 +10,23 @@ import { measureShop } from './queries/shop.js'
 import { measureCalls } from './queries/single-calls.js'
 
 /** `texts` is above the limits in `shape.ts` and `analyses.ts` of `packages/core/src/queries`. */
-const FULL = { seconds: 30, rounds: 40, texts: 12_000 }
-const QUICK = { seconds: 4, rounds: 10, texts: 1000 }
+const FULL = {
+  shop: {
+    busy: { rate: 100, cycles: 12 },
+    lighter: [
+      { rate: 20, cycles: 6 },
+      { rate: 2, cycles: 3 },
+    ],
+    idleSeconds: 30,
+  },
+  rounds: 40,
+  texts: 12_000,
+}
+const QUICK = {
+  shop: { busy: { rate: 100, cycles: 1 }, lighter: [{ rate: 20, cycles: 1 }], idleSeconds: 4 },
+  rounds: 10,
+  texts: 1000,
+}
 const PARTS = ['shop', 'calls', 'memory'] as const
 
 const { quick, parts } = benchmarkCommand('postgres/queries', 'Measures cached queries: a shop, single calls, memory.')
@@ -24,7 +39,7 @@ const size = quick ? QUICK : FULL
 const postgres = await startPostgres()
 const results: Partial<QueryResults> = {}
 if (parts.includes('shop')) {
-  results.shop = await measureShop(postgres, size.seconds)
+  results.shop = await measureShop(postgres, size.shop)
   console.log(`${shopTable(results.shop)}\n\n${quietTable(results.shop)}\n`)
 }
 if (parts.includes('calls')) {

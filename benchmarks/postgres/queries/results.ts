@@ -4,22 +4,32 @@ import type { Spread } from '../../measure/ratios.js'
 import { markdownTable } from '../../report/markdown-table.js'
 import { bytes, count, digits, duration } from '../../report/numbers.js'
 
+export const BASELINE = 'plain pg'
+export const IN_MEMORY = '`cachedDriver` in memory'
+
 export interface Usage {
   /** All that reached the database, including the writes and the follower's queries. */
   readonly queries: number
   /** Polls, reads of the catalog, and analyses. */
   readonly followerQueries: number
-  /** Of the database. */
+  /** The database's CPU time. */
   readonly cpuMs: number
+  /** The CPU time of the shop's Node.js process. */
+  readonly applicationCpuMs: number
 }
 
-/** The figures of the busy phase, and the usage in the four phases after it. */
-export interface ShopFigures extends Usage {
-  readonly moderate: Usage
-  readonly quiet: Usage
-  readonly idle: Usage
-  /** The requests of `quiet` again, while another database on the server keeps committing. */
-  readonly unrelatedCommits: Usage
+/** A period of constant traffic. */
+export interface Phase {
+  readonly seconds: number
+  /** How many requests each contender got, including the writes. */
+  readonly requests: number
+  readonly writes: number
+  /** How many write transactions ended on the server, apart from the shops' writes. */
+  readonly otherCommits: number
+  readonly usage: Readonly<Record<string, Usage>>
+}
+
+export interface PageFigures {
   /** Of a page, ms. */
   readonly latency: { readonly median: number; readonly p99: number }
   /** Pages with a price that had been replaced when their request began. */
@@ -29,13 +39,14 @@ export interface ShopFigures extends Usage {
 }
 
 export interface ShopResults {
-  /** Of each phase. */
-  readonly seconds: number
-  /** To each contender. */
-  readonly requests: number
-  readonly moderateRequests: number
-  readonly quietRequests: number
-  readonly contenders: Readonly<Record<string, ShopFigures>>
+  /** The highest traffic, with other commits. */
+  readonly busy: Phase
+  /** Each contender's latency and staleness during `busy`. */
+  readonly pages: Readonly<Record<string, PageFigures>>
+  /** Decreasing levels of traffic, while another database on the server keeps committing. */
+  readonly withOtherCommits: readonly Phase[]
+  readonly withoutOtherCommits: readonly Phase[]
+  readonly idle: Phase
 }
 
 export interface CallFigures {
@@ -85,21 +96,26 @@ const TARGETS: Partial<Record<CallName, number>> = {
   outsideInText: 1.15,
 }
 
-export function shopTable({ seconds, requests, contenders }: ShopResults): string {
-  const rows = Object.entries(contenders).map(([name, figures]) => [
-    name,
-    count(figures.queries),
-    figures.followerQueries > 0 ? count(figures.followerQueries) : '–',
-    `${count(figures.cpuMs)} ms`,
-    `${digits(figures.latency.median)} / ${digits(figures.latency.p99)} ms`,
-    count(figures.oldReads),
-    figures.oldReads > 0 ? duration(figures.oldestMs) : '–',
-  ])
+export function shopTable({ busy, pages }: ShopResults): string {
+  const rows = Object.entries(busy.usage).map(([name, { queries, followerQueries, cpuMs, applicationCpuMs }]) => {
+    const { latency, oldReads, oldestMs } = pages[name]
+    return [
+      name,
+      count(queries),
+      followerQueries > 0 ? count(followerQueries) : '–',
+      milliseconds(cpuMs),
+      milliseconds(applicationCpuMs),
+      `${digits(latency.median)} / ${digits(latency.p99)} ms`,
+      count(oldReads),
+      oldReads > 0 ? duration(oldestMs) : '–',
+    ]
+  })
   const heads = [
-    `${count(requests)} requests in ${seconds} s`,
+    `${count(busy.requests)} requests in ${count(busy.seconds)} s`,
     'Queries',
     'CDC queries (included)',
     'Database CPU',
+    'Application CPU',
     'Latency (median / p99)',
     'Stale pages',
     'Max staleness',
@@ -107,26 +123,36 @@ export function shopTable({ seconds, requests, contenders }: ShopResults): strin
   return markdownTable(heads, rows)
 }
 
-/** Only the contenders that may poll differ from plain pg while they are idle, so TypeORM's caches are left out. */
-export function quietTable({ seconds, moderateRequests, quietRequests, contenders }: ShopResults): string {
-  const rows = Object.entries(contenders)
-    .filter(([name, { followerQueries }]) => name === 'plain pg' || followerQueries > 0)
-    .map(([name, { moderate, quiet, unrelatedCommits, idle }]) => [
-      name,
-      ...[moderate, quiet, unrelatedCommits, idle].map(
-        ({ queries, cpuMs }) => `${count(queries)} / ${count(cpuMs)} ms`,
-      ),
-    ])
-  const rates = [moderateRequests, quietRequests].map((requests) => `${count(requests / seconds)} requests per second`)
+/** The phases with other commits come first, because real databases have them. */
+export function quietTable({ withOtherCommits, withoutOtherCommits, idle }: ShopResults): string {
+  const names = Object.keys(idle.usage).filter((name) => name !== BASELINE)
+  const row = (phase: Phase, condition: string): string[] => [
+    `${rateOf(phase)} requests per second, ${condition}`,
+    ...names.map((name) => `${relativeCpu(phase, name, 'cpuMs')} / ${relativeCpu(phase, name, 'applicationCpuMs')}`),
+  ]
   return markdownTable(
+    ['Database / application CPU, relative to no cache', ...names],
     [
-      `Queries / database CPU in ${seconds} s`,
-      ...rates,
-      `${count(quietRequests / seconds)}, with unrelated commits`,
-      'Idle',
+      ...withOtherCommits.map((phase) => row(phase, 'with other commits')),
+      ...withoutOtherCommits.map((phase) => row(phase, 'no other commits')),
+      [`Idle for ${count(idle.seconds)} s`, ...names.map((name) => `${count(idle.usage[name].queries)} queries`)],
     ],
-    rows,
   )
+}
+
+/** Formats a phase's requests per second. */
+export function rateOf({ requests, seconds }: Phase): string {
+  return count(requests / seconds)
+}
+
+/** Formats a contender's CPU time as a percentage of the time without a cache. */
+export function relativeCpu({ usage }: Phase, name: string, field: 'cpuMs' | 'applicationCpuMs'): string {
+  const baseline = usage[BASELINE][field]
+  return baseline > 0 ? `${count((100 * usage[name][field]) / baseline)}%` : '–'
+}
+
+function milliseconds(ms: number): string {
+  return ms > 0 ? `${count(ms)} ms` : '–'
 }
 
 export function callTable(calls: QueryResults['calls']): string {

@@ -1,183 +1,144 @@
 /** Sends the same requests to a shop with each cache. The shops take turns at each request, so all of them run for the whole time. */
 import { setTimeout as sleep } from 'node:timers/promises'
-import { TTLCache } from '@mtaio/core'
 import { seededRandom, shuffled } from '../../measure/random.js'
-import { quantile } from '../../measure/ratios.js'
+import { startWorker, type WorkerProcess } from '../../measure/worker-process.js'
 import { zipfSequence } from '../../measure/zipf.js'
 import { type PostgresServer, startRedisServer } from '../../test-support.js'
 import { CATEGORIES, cpuOf, createCatalogue, PRODUCTS } from './catalogue.js'
-import {
-  type Connections,
-  cachedConnections,
-  onRedis,
-  openPool,
-  plainConnections,
-  scopedConnections,
-} from './connections.js'
-import { PriceHistory } from './old-reads.js'
-import type { ShopFigures, ShopResults, Usage } from './results.js'
-import { openStorefront } from './storefront.js'
+import { settleAutovacuum, transactionCount, withOtherCommits } from './other-commits.js'
+import { BASELINE, IN_MEMORY, type PageFigures, type Phase, type ShopResults, type Usage } from './results.js'
+import type { Application, Contender, ShopSettings } from './shop-worker.js'
 
-const REQUESTS_PER_SECOND = { busy: 100, moderate: 20, quiet: 2 }
-/** In milliseconds. It's shorter than the polling interval, so every poll finds a commit. */
-const UNRELATED_COMMIT_INTERVAL = 50
-const REQUESTS_PER_WRITE = 100
+/**
+ * The number of requests in successive *write cycles*, each of which ends with a write. The hit rate climbs throughout
+ * a cycle, so only whole cycles are representative. Their lengths vary to keep the writes out of step with the polls.
+ */
+const CYCLE_LENGTHS = [100, 93, 107]
 /** Three in ten reads are of a category's page. */
 const CATEGORY_PERCENT = 30
-
-interface Contender {
-  /** Opens the connections of mtaio. */
-  readonly connect?: (url: string, redisPort: number) => Connections | Promise<Connections>
-  /** For how long TypeORM's own cache keeps a result, ms. */
-  readonly duration?: number
-  readonly clearsAfterWrite?: boolean
-}
+/** How long to wait for a poll that the last request started in the background, in ms. */
+const LAST_POLL = 500
 
 const CONTENDERS: Readonly<Record<string, Contender>> = {
-  'plain pg': {},
-  '`cachedDriver` in memory': { connect: (url) => scopedConnections(url, new TTLCache()) },
-  '`cachedDriver` with a near cache': { connect: (url, port) => scopedConnections(url, onRedis(port, true)) },
-  '`cacheQueries` in memory': { connect: (url) => cachedConnections(url, new TTLCache()) },
+  [BASELINE]: {},
+  [IN_MEMORY]: { mtaio: 'cachedDriver' },
+  '`cachedDriver` with a near cache': { mtaio: 'nearCache' },
+  '`cacheQueries` in memory': { mtaio: 'cacheQueries' },
   "TypeORM's cache, 1 s": { duration: 1000 },
   "TypeORM's cache, 10 s": { duration: 10_000 },
   "TypeORM's cache, cleared by each writer": { duration: 3_600_000, clearsAfterWrite: true },
 }
 
-interface Shop {
+interface Traffic {
+  /** Requests per second. A machine that can't keep up takes longer to send them. */
+  readonly rate: number
+  readonly cycles: number
+}
+
+export interface ShopPlan {
+  /** The traffic that all contenders get, first as a warmup and then to be measured. */
+  readonly busy: Traffic
+  /** Each of these runs with and without other commits. TypeORM's caches don't poll, so they're left out. */
+  readonly lighter: readonly Traffic[]
+  /** Must be under a minute, after which `cachedDriver` closes a connection whose CPU time is being measured. */
+  readonly idleSeconds: number
+}
+
+interface Shop extends WorkerProcess<Application> {
   readonly name: string
-  read(page: 'productPage' | 'categoryPage', id: number): Promise<void>
-  write(productId: number): Promise<void>
   /** Returns the totals since the shop was opened. */
   usage(): Promise<Usage>
-  reads(): Omit<ShopFigures, keyof Usage | 'moderate' | 'quiet' | 'idle' | 'unrelatedCommits'>
-  close(): Promise<void>
 }
 
-export async function measureShop(server: PostgresServer, seconds: number): Promise<ShopResults> {
-  const shops = await Promise.all(
-    Object.entries(CONTENDERS).map(([name, contender], index) => openShop(server, `shop_${index}`, name, contender)),
-  )
-  const { busy: busyRate, moderate: moderateRate, quiet: quietRate } = REQUESTS_PER_SECOND
-  const [requests, busy] = await usageDuring(shops, () => sendRequests(shops, seconds, busyRate, 1))
-  const reads = shops.map((shop) => shop.reads())
-  const [moderateRequests, moderate] = await usageDuring(shops, () => sendRequests(shops, seconds, moderateRate, 3))
-  const [quietRequests, quiet] = await usageDuring(shops, () => sendRequests(shops, seconds, quietRate, 2))
-  // The last request may have started a poll that it has not waited for.
-  await sleep(1000 / quietRate)
-  const [, idle] = await usageDuring(shops, () => sleep(seconds * 1000))
-  const [, unrelatedCommits] = await usageDuring(shops, () =>
-    withUnrelatedCommits(server, () => sendRequests(shops, seconds, quietRate, 2)),
-  )
-  const figures = shops.map((shop, index): [string, ShopFigures] => [
-    shop.name,
-    {
-      ...busy[index],
-      ...reads[index],
-      moderate: moderate[index],
-      quiet: quiet[index],
-      idle: idle[index],
-      unrelatedCommits: unrelatedCommits[index],
-    },
-  ])
-  await Promise.all(shops.map((shop) => shop.close()))
-  return { seconds, requests, moderateRequests, quietRequests, contenders: Object.fromEntries(figures) }
-}
+type Sent = Pick<Phase, 'requests' | 'writes'>
 
-/** Returns the result of a phase, and what each shop has cost its database meanwhile. */
-async function usageDuring<T>(shops: readonly Shop[], phase: () => Promise<T>): Promise<[T, Usage[]]> {
-  const before = await Promise.all(shops.map((shop) => shop.usage()))
-  const result = await phase()
-  const after = await Promise.all(shops.map((shop) => shop.usage()))
-  const usage = after.map(({ queries, followerQueries, cpuMs }, index) => ({
-    queries: queries - before[index].queries,
-    followerQueries: followerQueries - before[index].followerQueries,
-    cpuMs: cpuMs - before[index].cpuMs,
-  }))
-  return [result, usage]
-}
-
-/** Runs a phase while another database on the server keeps committing. Its CPU time doesn't count toward any shop. */
-async function withUnrelatedCommits(server: PostgresServer, phase: () => Promise<unknown>): Promise<void> {
-  const writer = openPool(server.url())
-  await writer.query('create table events (at timestamptz)')
-  let isRunning = true
-  async function keepCommitting(): Promise<void> {
-    while (isRunning) {
-      await writer.query('insert into events values (now())')
-      await sleep(UNRELATED_COMMIT_INTERVAL)
+export async function measureShop(server: PostgresServer, plan: ShopPlan): Promise<ShopResults> {
+  const shops = await Promise.all(Object.keys(CONTENDERS).map((name, index) => openShop(server, `shop_${index}`, name)))
+  const compared = shops.filter(({ name }) => name === BASELINE || CONTENDERS[name].mtaio !== undefined)
+  async function measureLighter(): Promise<Phase[]> {
+    const phases: Phase[] = []
+    for (const [index, traffic] of plan.lighter.entries()) {
+      phases.push(await measurePhase(server, compared, () => sendRequests(compared, traffic, 3 + index)))
     }
+    return phases
   }
-  const stop = (): void => {
-    isRunning = false
-  }
-  await Promise.all([keepCommitting(), phase().finally(stop)])
-  await writer.end()
+
+  await sendRequests(shops, plan.busy, 1)
+  await takePageFigures(shops)
+  await settleAutovacuum(server)
+  const realistic = await withOtherCommits(server, async () => ({
+    busy: await measurePhase(server, shops, () => sendRequests(shops, plan.busy, 2)),
+    pages: await takePageFigures(shops),
+    withOtherCommits: await measureLighter(),
+  }))
+  await settleAutovacuum(server)
+  const withoutOtherCommits = await measureLighter()
+  await sleep(LAST_POLL)
+  const idle = await measurePhase(server, compared, () => sleep(plan.idleSeconds * 1000, { requests: 0, writes: 0 }))
+  await Promise.all(shops.map((shop) => shop.stop()))
+  return { ...realistic, withoutOtherCommits, idle }
 }
 
-/** Returns how many requests each shop got. A machine that cannot keep the pace sends fewer. */
-async function sendRequests(shops: readonly Shop[], seconds: number, rate: number, seed: number): Promise<number> {
-  const random = seededRandom(seed)
-  const products = zipfSequence(PRODUCTS, 0.99, seconds * rate, random)
+async function measurePhase(server: PostgresServer, shops: readonly Shop[], send: () => Promise<Sent>): Promise<Phase> {
+  const before = await Promise.all(shops.map((shop) => shop.usage()))
+  const transactionsBefore = await transactionCount(server)
   const began = performance.now()
-  let sent = 0
-  for (const id of products) {
-    const elapsed = performance.now() - began
-    if (elapsed > seconds * 1000) break
-    const timeLeft = (sent * 1000) / rate - elapsed
-    if (timeLeft > 0) await sleep(timeLeft)
-    // The place of the write varies, or it would fall into step with the polls.
-    const isWrite = sent % REQUESTS_PER_WRITE === (37 * Math.floor(sent / REQUESTS_PER_WRITE)) % REQUESTS_PER_WRITE
+  const { requests, writes } = await send()
+  const seconds = (performance.now() - began) / 1000
+  const otherCommits = (await transactionCount(server)) - transactionsBefore - writes * shops.length
+  const after = await Promise.all(shops.map((shop) => shop.usage()))
+  const usage = Object.fromEntries(shops.map(({ name }, index) => [name, usageBetween(before[index], after[index])]))
+  console.error(`${requests} requests and ${otherCommits} other commits in ${seconds.toFixed(0)} s`)
+  return { seconds, requests, writes, otherCommits, usage }
+}
+
+function usageBetween(before: Usage, after: Usage): Usage {
+  return {
+    queries: after.queries - before.queries,
+    followerQueries: after.followerQueries - before.followerQueries,
+    cpuMs: after.cpuMs - before.cpuMs,
+    applicationCpuMs: after.applicationCpuMs - before.applicationCpuMs,
+  }
+}
+
+async function takePageFigures(shops: readonly Shop[]): Promise<Record<string, PageFigures>> {
+  return Object.fromEntries(
+    await Promise.all(shops.map(async (shop) => [shop.name, await shop.call('takePageFigures')])),
+  )
+}
+
+async function sendRequests(shops: readonly Shop[], { rate, cycles }: Traffic, seed: number): Promise<Sent> {
+  const lengths = Array.from({ length: cycles }, (_, cycle) => CYCLE_LENGTHS[cycle % CYCLE_LENGTHS.length])
+  const areWrites = lengths.flatMap((length) => Array.from({ length }, (_, index) => index === length - 1))
+  const random = seededRandom(seed)
+  const products = zipfSequence(PRODUCTS, 0.99, areWrites.length, random)
+  const began = performance.now()
+  for (const [index, id] of products.entries()) {
     const isCategory = random() % 100 < CATEGORY_PERCENT
     for (const shop of shuffled(shops, random)) {
-      if (isWrite) await shop.write(id)
-      else if (isCategory) await shop.read('categoryPage', id % CATEGORIES)
-      else await shop.read('productPage', id)
+      if (areWrites[index]) await shop.call('write', id)
+      else if (isCategory) await shop.call('read', 'categoryPage', id % CATEGORIES)
+      else await shop.call('read', 'productPage', id)
     }
-    sent++
+    const timeLeft = began + ((index + 1) * 1000) / rate - performance.now()
+    if (timeLeft > 0) await sleep(timeLeft)
   }
-  return sent
+  return { requests: products.length, writes: cycles }
 }
 
-async function openShop(server: PostgresServer, database: string, name: string, contender: Contender): Promise<Shop> {
-  const { connect, duration, clearsAfterWrite } = contender
-  const url = await createCatalogue(server, database, connect !== undefined)
+async function openShop(server: PostgresServer, database: string, name: string): Promise<Shop> {
+  const contender = CONTENDERS[name]
+  const url = await createCatalogue(server, database, contender.mtaio !== undefined)
   // TypeORM clears its cache with FLUSHDB, so the shops cannot share a server.
   const redis = await startRedisServer()
-  const connections = connect ? await connect(url, redis.port) : plainConnections()
-  const ormCache = duration === undefined ? undefined : { redisPort: redis.port, duration }
-  const storefront = await openStorefront(url, connections, ormCache)
-  const writer = openPool(url)
-  const history = new PriceHistory()
-  const latencies: number[] = []
-  const ages: number[] = []
-  let writes = 0
+  const settings: ShopSettings = { ...contender, url, redisPort: redis.port }
+  const worker = await startWorker<Application>(new URL('shop-worker.js', import.meta.url), name, settings)
   return {
     name,
-    async read(page, id) {
-      const began = performance.now()
-      const prices = await connections.cached(() => storefront[page](id))
-      latencies.push(performance.now() - began)
-      const age = history.ageOf(prices, began)
-      if (age !== undefined) ages.push(age)
-    },
-    async write(productId) {
-      await writer.query('update prices set amount = amount + 1 where product_id = $1', [productId])
-      history.raise(productId, performance.now())
-      writes++
-      if (clearsAfterWrite) await storefront.clearCache()
-    },
-    async usage() {
-      const { readers, follower } = connections.roundTrips
-      return { queries: readers + follower + writes, followerQueries: follower, cpuMs: await cpuOf(server, database) }
-    },
-    reads() {
-      const sorted = latencies.toSorted((a, b) => a - b)
-      const latency = { median: quantile(sorted, 0.5), p99: quantile(sorted, 0.99) }
-      return { latency, oldReads: ages.length, oldestMs: Math.max(0, ...ages), stats: connections.getStats?.() }
-    },
-    async close() {
-      await Promise.all([storefront.close(), writer.end()])
-      await connections.close()
+    call: worker.call,
+    usage: async () => ({ ...(await worker.call('usage')), cpuMs: await cpuOf(server, database) }),
+    async stop() {
+      await worker.stop()
       await redis.stop()
     },
   }

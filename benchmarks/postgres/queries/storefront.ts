@@ -11,7 +11,6 @@ export interface Storefront {
   categoryPage(categoryId: number): Promise<Price[]>
   /** Empties TypeORM's own cache. */
   clearCache(): Promise<void>
-  close(): Promise<void>
 }
 
 /** TypeORM's own cache. It keeps results on Redis or in a table, and Redis is the one that spares the database. */
@@ -48,7 +47,6 @@ export async function openStorefront(url: string, connections: Connections, ormC
     categoryPage: (categoryId) =>
       page({ where: { categoryId }, relations: { price: true }, order: { id: 'ASC' }, take: PAGE_SIZE }),
     clearCache: () => source.queryResultCache.clear(),
-    close: () => source.destroy(),
   }
 }
 
