@@ -47,7 +47,7 @@ export interface SharedCacheOptions<T = any> {
    * @defaultValue no limit
    */
   maxBatchSize?: number | string | undefined
-  /** Default options for every operation that loads values, such as `getOrSet`. */
+  /** Default options for every call that loads values, such as `getOrSet`. A call's `tags` replace the default tags. */
   loading?: LoadingOptions | undefined
   /**
    * If `true`, a loaded value inherits the tags of the cached calls that its loader makes. Requires
