@@ -1,49 +1,14 @@
-/** The recipes of the manual with their libraries, over a local cache and over Redis. */
+/** The key-value, GraphQL, and TanStack Query recipes of docs/adapters.md, with their libraries. */
 import { createHash } from 'node:crypto'
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
-import { createRequire } from 'node:module'
-import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import { TTLCache } from '@mtaio/core'
 import { KeyvStore } from '@mtaio/core/keyv'
-import fastify from 'fastify'
-import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
-import { plain, RespClient } from '#kit/clients/resp-client.js'
-import { tableBelow } from '../../repository/docs/printed.js'
-import { snippetsOf } from '../../repository/docs/snippets.js'
-import { type DistantRedis, KINDS, startDistantRedis } from '../adapters/shared-cache.js'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
+import { blockWith, exampleWith, tableBelow } from '../../repository/docs/printed.js'
+import { KINDS } from '../adapters/shared-cache.js'
+import { type Deployment, deploy, expectByteLimit, require } from './deployment.js'
 
-const require = createRequire(import.meta.url)
-const pages = ['docs/adapters.md', 'docs/frameworks.md']
-  .map((page) => readFileSync(new URL(`../../../${page}`, import.meta.url), 'utf8'))
-  .join('')
-const folder = fileURLToPath(new URL('dist/recipes', import.meta.url))
-let redis: DistantRedis | undefined
-let modules = 0
-
-/** Returns what the snippet below a heading exports. Only its constructor changes for a cluster. */
-async function recipe(heading: string, kind: string): Promise<any> {
-  const [snippet] = snippetsOf(heading, pages.slice(pages.indexOf(`## ${heading}\n`)))
-  const code = snippet!.code
-  const inCluster = code
-    .replace("import { TTLCache } from '@mtaio/core'", "import { DistributedCache } from '@mtaio/distributed'")
-    .replace(/new TTLCache(<.*?>)\((?:{ (.*?) })?\)/, `new DistributedCache$1({ nodes: ['${redis?.address}'], $2 })`)
-    // In a cluster, the servers have the limit.
-    .replace('maxSize: 10_000', '')
-  expect(inCluster).toContain('new DistributedCache')
-  mkdirSync(folder, { recursive: true })
-  // A module of its own for each test: it holds the cache.
-  const path = join(folder, `adapter-${++modules}.ts`)
-  writeFileSync(path, kind === 'TTLCache' ? code : inCluster)
-  return import(path)
-}
-
-/** Returns a function that returns what the recipes have logged in this test. */
-function captureErrors(): () => string {
-  const logged = vi.spyOn(console, 'error').mockImplementation(() => {})
-  onTestFinished(() => logged.mockRestore())
-  return () => logged.mock.calls.join('\n')
-}
+const itOnRedis = it.runIf(KINDS.includes('Redis'))
+const recipe = (text: string): string => blockWith('adapters.md', text)
 
 it.each(tableBelow('adapters.md', 'Library adapters').map(([, names, from]) => [from![0]!, names!] as const))(
   '%s exports %j',
@@ -52,12 +17,44 @@ it.each(tableBelow('adapters.md', 'Library adapters').map(([, names, from]) => [
   },
 )
 
-it('the recipe for cache-manager returns a hit as an instance of its class', async () => {
-  const [snippet] = snippetsOf('cache-manager', pages.slice(pages.indexOf('## cache-manager\n')))
-  mkdirSync(folder, { recursive: true })
-  const path = join(folder, 'cache-manager.ts')
-  writeFileSync(path, `${snippet!.code}\nexport { manager }\n`)
-  const { manager } = await import(path)
+describe.each([
+  { library: 'Keyv 5', text: 'const users = new Keyv', result: 'users', keyv: 'keyv', inOutage: undefined },
+  { library: 'Keyv 6', text: 'const users = new Keyv', result: 'users', keyv: 'keyv-6', inOutage: undefined },
+  { library: 'cache-manager', text: 'createCache', result: 'manager', keyv: 'keyv', inOutage: undefined },
+  { library: 'unstorage', text: 'createStorage', result: 'storage', keyv: 'keyv', inOutage: 'rejected' },
+])('$library', ({ text, result, keyv, inOutage }) => {
+  function open(app: Deployment, name = 'first') {
+    const code = recipe(text).replace(/(namespace|base): '\w+'/, `$1: '${name}'`)
+    return app.run(`${code}return ${result}`, { console: { ...console, log() {} } }, { keyv: require(keyv) })
+  }
+
+  it.each(KINDS)('shares and clears only the entries of one name, on %s', async (kind) => {
+    const app = await deploy(kind)
+    const [first, replica, second] = [await open(app), await open(app), await open(app, 'second')]
+    const expectUnrelatedEntries = await app.addUnrelatedEntries()
+    await first.set('1', { name: 'Ada' })
+    await second.set('1', { name: 'Grace' })
+    expect(await replica.get('1')).toEqual({ name: 'Ada' })
+    await first.clear()
+    expect([(await replica.get('1')) ?? null, await second.get('1')]).toEqual([null, { name: 'Grace' }])
+    await expectUnrelatedEntries()
+  })
+
+  it('limits its memory', async () => {
+    const store = await open(await deploy('TTLCache'))
+    await expectByteLimit(store.set.bind(store), store.get.bind(store))
+  })
+
+  itOnRedis(`a read is ${inOutage} while Redis is down`, async () => {
+    const app = await deploy('Redis')
+    const store = await open(app)
+    await app.redis!.stop()
+    expect(await store.get('1').catch(() => 'rejected')).toBe(inOutage)
+  })
+})
+
+it('cache-manager returns a hit as an instance of its class', async () => {
+  const manager = await (await deploy('TTLCache')).run(`${recipe('createCache')}return manager`)
   class User {
     name = 'Ada'
   }
@@ -65,241 +62,232 @@ it('the recipe for cache-manager returns a hit as an instance of its class', asy
   expect(await manager.get('entity')).toStrictEqual(new User())
 })
 
-it.each([
+itOnRedis("cache-manager's wrap returns the loader's result while Redis is down", async () => {
+  const app = await deploy('Redis')
+  const manager = await app.run(`${recipe('createCache')}return manager`)
+  await app.redis!.stop()
+  expect(await manager.wrap('user:8', async () => 'Grace', 60_000)).toBe('Grace')
+})
+
+describe.each([
   ['keyv', undefined],
   ['keyv-6', 'rejected'],
-])('%s counts in its namespace, and a failed read without a listener is %s', async (name, outcome) => {
+])('%s', (name, outcome) => {
   const { Keyv } = require(name)
-  const cache = new TTLCache()
-  const users = new Keyv({ store: new KeyvStore(cache), namespace: 'users' })
-  await users.set('7', 'Ada')
-  await users.get('7')
-  expect(cache.namespace('keyv').namespace('users').getStats().hits).toBe(1)
-  await cache.close()
-  expect(await users.get('7').catch(() => 'rejected')).toBe(outcome)
-  const listener = vi.fn()
-  users.on('error', listener)
-  expect(await users.get('7')).toBeUndefined()
-  expect(listener).toHaveBeenCalled()
-})
 
-it('DataLoader loads a key once, also for another loader', async () => {
-  const DataLoader = require('dataloader')
-  const { cacheMap } = await recipe('DataLoader', 'TTLCache')
-  const batches: unknown[] = []
-  const open = () =>
-    new DataLoader(async (ids: number[]) => ids.map((id) => `user ${id} ${batches.push(ids)}`), {
-      cacheMap,
-      cacheKeyFn: String,
-    })
-  expect(await open().loadMany([7, 8, 7])).toEqual(['user 7 1', 'user 8 2', 'user 7 1'])
-  const loader = open()
-  expect(await loader.load(8)).toBe('user 8 2')
-  expect(await loader.clear(8).load(8)).toBe('user 8 3')
-  expect(await loader.clearAll().load(7)).toBe('user 7 4')
-})
-
-/** Returns the names of all keys in Redis. */
-async function keysInRedis(): Promise<string> {
-  if (!redis) return ''
-  const client = await RespClient.open(redis.port)
-  const keys = JSON.stringify(plain(await client.send('KEYS', '*')))
-  await client.close()
-  expect(keys).toContain('mtaio')
-  return keys
-}
-
-describe.each(KINDS)('over %s', (kind) => {
-  beforeEach(async () => {
-    redis = kind === 'Redis' ? await startDistantRedis() : undefined
+  it(`counts in its namespace, and a failed read without a listener is ${outcome}`, async () => {
+    const cache = new TTLCache()
+    const users = new Keyv({ store: new KeyvStore(cache), namespace: 'users' })
+    await users.set('7', 'Ada')
+    await users.get('7')
+    expect(cache.namespace('keyv').namespace('users').getStats().hits).toBe(1)
+    await cache.close()
+    expect(await users.get('7').catch(() => 'rejected')).toBe(outcome)
+    const listener = vi.fn()
+    users.on('error', listener)
+    expect(await users.get('7')).toBeUndefined()
+    expect(listener).toHaveBeenCalled()
   })
-  afterEach(() => redis?.stop())
 
-  it('Apollo Server knows the query that another server has kept', async () => {
-    const { ApolloServer } = require('@apollo/server')
-    const { cache } = await recipe('Apollo Server', kind)
-    const query = '{ user }'
-    const sha256Hash = createHash('sha256').update(query).digest('hex')
-    const send = async (request: object) => {
-      const server = new ApolloServer({ typeDefs: 'type Query { user: String }', rootValue: { user: 'Ada' }, cache })
-      const extensions = { persistedQuery: { version: 1, sha256Hash } }
-      const { body } = await server.executeOperation({ ...request, extensions })
-      await server.stop()
-      return body.singleResult.data?.user ?? body.singleResult.errors[0].message
+  it("KeyvStore's example clears only its own entries, and misses when the cache fails", async () => {
+    const cache = new TTLCache()
+    const code = `${exampleWith('core/src/adapters/keyv.ts', 'new KeyvStore')}return keyv`
+    const keyv = await (await deploy('TTLCache')).run(code, { cache, KeyvStore }, { keyv: Keyv })
+    const sessions = new Keyv({ store: new KeyvStore(cache), namespace: 'sessions' })
+    await sessions.set('1', 'Ada')
+    await keyv.clear()
+    expect(await sessions.get('1')).toBe('Ada')
+    await cache.close()
+    expect(await keyv.get('1')).toBeUndefined()
+  })
+})
+
+describe('Apollo Server', () => {
+  const { ApolloServer } = require('@apollo/server')
+  const responseCache = require('@apollo/server-plugin-response-cache').default
+  const typeDefs = `enum CacheControlScope { PUBLIC PRIVATE }
+    directive @cacheControl(maxAge: Int, scope: CacheControlScope) on FIELD_DEFINITION
+    type Query { api: String @cacheControl(maxAge: 60), me: String @cacheControl(maxAge: 60, scope: PRIVATE) }`
+
+  async function open(app: Deployment, name = 'shop') {
+    const me = vi.fn((_root: unknown, _args: unknown, { user }: { user?: string }) => user ?? 'anonymous')
+    const names = { ApolloServer, typeDefs, resolvers: { Query: { api: () => name, me } } }
+    const server = await app.run(recipe('new ApolloServer').replace("'shop'", `'${name}'`), names)
+    server.addPlugin(responseCache({ sessionId: async ({ contextValue }: any) => contextValue.user ?? null }))
+    await server.start()
+    onTestFinished(() => server.stop())
+    const writes = vi.spyOn(server.cache, 'set')
+    async function send(request: object, user?: string): Promise<unknown> {
+      const { data, errors } = (await server.executeOperation(request, { contextValue: { user } })).body.singleResult
+      await Promise.allSettled(writes.mock.results.map(({ value }) => value))
+      return data ? Object.values(data)[0] : errors[0].message
     }
-    expect(await send({})).toBe('PersistedQueryNotFound')
-    expect(await send({ query })).toBe('Ada')
-    await expect.poll(() => send({})).toBe('Ada')
-    await cache.set('httpcache:GET https://example.com/?key=secret', 'a')
-    expect(await keysInRedis()).not.toContain('secret')
-    await redis?.stop()
-    expect(await send({ query })).toBe('Ada')
-  })
-
-  /** Returns a recipe as two servers of an application see it. */
-  async function twice(heading: string) {
-    const first = await recipe(heading, kind)
-    return [first, redis ? await recipe(heading, kind) : first]
+    return { send, me, cache: server.cache }
   }
 
-  it('@fastify/rate-limit shares its limits between servers, and keeps those of routes apart', async () => {
-    const apps = await Promise.all(
-      (await twice('@fastify/rate-limit')).map(async ({ Store }) => {
-        const app = fastify()
-        onTestFinished(() => app.close())
-        await app.register(require('@fastify/rate-limit'), {
-          store: Store,
-          max: 5,
-          timeWindow: '1h',
-          skipOnError: true,
-        })
-        app.get('/', async () => 'ok')
-        for (const path of ['/login', '/reset']) app.get(path, { config: { rateLimit: { max: 2 } } }, async () => 'ok')
-        return app
-      }),
-    )
-    const admitted = async (path: string) => {
-      const responses = await Promise.all(Array.from({ length: 20 }, (_, n) => apps[n % 2]!.inject(path)))
-      return responses.filter(({ statusCode }) => statusCode === 200).length
+  const query = '{ api }'
+  const extensions = { persistedQuery: { version: 1, sha256Hash: createHash('sha256').update(query).digest('hex') } }
+
+  it.each(KINDS)('shares responses between servers, but not between users or APIs, on %s', async (kind) => {
+    const app = await deploy(kind)
+    const [shop, replica, admin] = [await open(app), await open(app), await open(app, 'admin')]
+    for (const { send } of [shop, replica]) {
+      for (const user of ['ada', 'grace', undefined]) {
+        expect(await send({ query: '{ me }' }, user)).toBe(user ?? 'anonymous')
+      }
     }
-    expect([await admitted('/'), await admitted('/login'), await admitted('/reset')]).toEqual([5, 2, 2])
-    const { statusCode, headers } = await apps[0]!.inject('/')
-    expect([statusCode, Math.round(Number(headers['retry-after']) / 3600)]).toEqual([429, 1])
-    expect((await apps[0]!.inject({ url: '/', remoteAddress: '127.0.0.2' })).statusCode).toBe(200)
-    await redis?.stop()
-    expect(await admitted('/')).toBe(redis ? 20 : 0)
+    expect(replica.me).toHaveBeenCalledOnce()
+    expect([await admin.send({ query }), await shop.send({ query })]).toEqual(['admin', 'shop'])
   })
 
-  it('GraphQL Yoga shares and invalidates responses, and survives those that cannot be stored', async () => {
-    const { createSchema, createYoga } = require('graphql-yoga')
-    const { useResponseCache } = require('@graphql-yoga/plugin-response-cache')
-    const errors = captureErrors()
-    let name = 'Ada'
+  it.each(KINDS)('shares persisted queries between servers, and lets them expire, on %s', async (kind) => {
+    const app = await deploy(kind)
+    const [shop, replica] = [await open(app), await open(app)]
+    expect(await shop.send({ extensions })).toBe('PersistedQueryNotFound')
+    expect([await shop.send({ query, extensions }), await replica.send({ extensions })]).toEqual(['shop', 'shop'])
+    const entries = app.caches[0]!.namespace('apollo-shop')
+    const expires: boolean[] = []
+    for await (const key of entries.keys()) expires.push(Number.isFinite(await entries.ttl(key)))
+    expect(expires).toEqual([true, true])
+  })
+
+  it('limits its memory', async () => {
+    const { cache } = await open(await deploy('TTLCache'))
+    await expectByteLimit(cache.set, cache.get)
+  })
+
+  itOnRedis('hashes its keys, and responds while Redis is down', async () => {
+    const app = await deploy('Redis')
+    const { cache, send } = await open(app)
+    await cache.set('httpcache:GET https://example.com/?key=secret', 'a')
+    expect(await app.keysInRedis()).not.toContain('secret')
+    await app.redis!.stop()
+    expect(await send({ query, extensions })).toBe('shop')
+  })
+})
+
+describe('GraphQL Yoga', () => {
+  const { createSchema, createYoga } = require('graphql-yoga')
+  const { useResponseCache: responseCache } = require('@graphql-yoga/plugin-response-cache')
+  const session = (request: Request) => request.headers.get('cookie')
+
+  async function open(app: Deployment, row = { name: 'Ada' }, api = 'shop') {
+    const code = recipe('useResponseCache').replace("'shop'", `'${api}'`)
+    const options = await app.run(code, { session, useResponseCache: (given: object) => given })
+    const me = vi.fn((_root: unknown, _args: unknown, { request }: { request: Request }) => session(request))
+    const users = (_: unknown, { count }: { count: number }) =>
+      Array.from({ length: count }, (_, id) => ({ id, ...row }))
     const schema = createSchema({
       typeDefs: `type User { id: ID, name: String }
-        type Query { users(count: Int): [User] }
-        type Mutation { save(id: ID): User }`,
-      resolvers: {
-        Query: {
-          users: (_: unknown, { count }: { count: number }) => Array.from({ length: count }, (_, id) => ({ id, name })),
-        },
-        Mutation: { save: (_: unknown, user: object) => user },
-      },
+        type Query { users(count: Int): [User], me: String }
+        type Mutation { save(count: Int): [User], saveOne(id: ID): User }`,
+      resolvers: { Query: { users, me }, Mutation: { save: users, saveOne: (_: unknown, user: object) => user } },
     })
-    const recipes = await twice('GraphQL Yoga')
-    const stored = vi.spyOn(recipes[0].cache, 'set')
-    const servers = recipes.map(({ cache }) =>
-      createYoga({ schema, logging: 'warn', plugins: [useResponseCache({ session: () => null, cache, ttl: 60_000 })] }),
-    )
-    const send = async (server: number, query: string) => {
-      const request = {
-        method: 'POST',
-        headers: { 'content-type': 'application/json' },
-        body: JSON.stringify({ query }),
-      }
-      return (await (await servers[server].fetch('/graphql', request)).json()).data
+    const unawaited = [vi.spyOn(options.cache, 'set'), vi.spyOn(options.cache, 'invalidate')]
+    const yoga = createYoga({ schema, logging: 'warn', plugins: [responseCache(options)] })
+    async function send(query: string, cookie?: string | null) {
+      const headers = { 'content-type': 'application/json', ...(cookie && { cookie }) }
+      const response = await yoga.fetch('/graphql', { method: 'POST', headers, body: JSON.stringify({ query }) })
+      // Yoga would leave a rejection among these unhandled.
+      await Promise.all(unawaited.flatMap(({ mock }) => mock.results.map(({ value }) => value)))
+      return (await response.json()).data
     }
-    const read = async (server: number, count: number) =>
-      (await send(server, `{ users(count: ${count}) { id name } }`)).users[0].name
+    const read = async (count: number) => (await send(`{ users(count: ${count}) { id name } }`)).users[0].name
+    return { send, read, me, cache: options.cache }
+  }
 
-    for (const count of [1, 2, 1200]) expect(await read(0, count)).toBe('Ada')
-    // Yoga would leave a rejection among these unhandled.
-    await Promise.all(stored.mock.results.map(({ value }) => value))
-    expect(errors()).toMatch(redis ? /tags/ : /^$/)
-    name = 'Grace'
-    expect([await read(1, 2), await read(1, 1200)]).toEqual(['Ada', redis ? 'Grace' : 'Ada'])
-    await send(0, 'mutation { save(id: 1) { id } }')
-    await expect.poll(() => read(1, 2)).toBe('Grace')
-    expect(await read(1, 1)).toBe('Ada')
-    await recipes[0].cache.invalidate([{ typename: 'User' }])
-    expect(await read(1, 1)).toBe('Grace')
-
-    await redis?.stop()
-    const [answer] = await Promise.all([read(0, 3), recipes[0].cache.invalidate([{ typename: 'User' }])])
-    expect(answer).toBe('Grace')
+  it.each(KINDS)("shares and invalidates responses, and survives those that can't be stored, on %s", async (kind) => {
+    const app = await deploy(kind)
+    const row = { name: 'Ada' }
+    const [shop, replica] = [await open(app, row), await open(app, row)]
+    const expectUnrelatedEntries = await app.addUnrelatedEntries()
+    for (const count of [1, 2, 1200]) expect(await shop.read(count)).toBe('Ada')
+    expect(app.errors()).toMatch(app.redis ? /tags/ : /^$/)
+    row.name = 'Grace'
+    expect([await replica.read(2), await replica.read(1200)]).toEqual(['Ada', app.redis ? 'Grace' : 'Ada'])
+    await shop.send('mutation { saveOne(id: 1) { id } }')
+    expect([await replica.read(2), await replica.read(1)]).toEqual(['Grace', 'Ada'])
+    await shop.cache.invalidate([{ typename: 'User' }])
+    expect(await replica.read(1)).toBe('Grace')
+    row.name = 'Alan'
+    await shop.send('mutation { save(count: 1200) { id } }')
+    expect(await replica.read(1)).toBe('Alan')
+    await expectUnrelatedEntries()
   })
 
-  it('TanStack Query restores what another client has kept', async () => {
-    const { QueryClient } = require('@tanstack/query-core')
-    const { persistQueryClientRestore, persistQueryClientSave } = require('@tanstack/query-persist-client-core')
-    const { persisterOf } = await recipe('TanStack Query', kind)
-    const restore = async (user: string) => {
-      const queryClient = new QueryClient()
-      await persistQueryClientRestore({ queryClient, persister: persisterOf(user) })
-      return queryClient.getQueryData(['posts'])
-    }
+  it.each(KINDS)('keeps users and APIs separate, on %s', async (kind) => {
+    const app = await deploy(kind)
+    const [shop, admin] = [await open(app), await open(app, { name: 'Root' }, 'admin')]
+    const visitors = ['ada', 'grace', null]
+    for (const me of [...visitors, ...visitors]) expect(await shop.send('{ me }', me)).toEqual({ me })
+    expect(shop.me).toHaveBeenCalledTimes(3)
+    expect([await admin.read(1), await shop.read(1)]).toEqual(['Root', 'Ada'])
+  })
+
+  it('limits its memory', async () => {
+    const { cache } = await open(await deploy('TTLCache'))
+    await expectByteLimit((key, text) => cache.set(key, { data: { text } }, [], 60_000), cache.get)
+  })
+
+  itOnRedis('responds to queries and mutations while Redis is down', async () => {
+    const app = await deploy('Redis')
+    const { read, send } = await open(app)
+    await read(1)
+    await app.redis!.stop()
+    const responses = await Promise.all([read(1), send('mutation { saveOne(id: 1) { id } }')])
+    expect(responses).toEqual(['Ada', { saveOne: { id: '1' } }])
+  })
+})
+
+describe.each([
+  ['5', '@tanstack/query-core', '@tanstack/query-persist-client-core'],
+  ['5.90', 'tanstack-query-core-5.90', 'tanstack-query-persist-client-core-5.90'],
+])('TanStack Query %s', (_version, queryCore, persistCore) => {
+  const { QueryClient } = require(queryCore)
+  const { persistQueryClient } = require(persistCore)
+
+  async function open(app: Deployment, user: string) {
     const queryClient = new QueryClient()
-    await queryClient.fetchQuery({ queryKey: ['posts'], queryFn: async () => [{ id: 1, at: new Date(0) }] })
-    await persistQueryClientSave({ queryClient, persister: persisterOf('ada') })
-    expect([await restore('ada'), await restore('grace')]).toEqual([[{ id: 1, at: new Date(0) }], undefined])
-    await persisterOf('ada').removeClient()
-    expect(await restore('ada')).toBeUndefined()
+    const code = recipe('persistQueryClient').replace("'ada'", `'${user}'`)
+    const options = await app.run(code, { queryClient, persistQueryClient: (given: object) => given })
+    const saves = vi.spyOn(options.persister, 'persistClient')
+    const [unsubscribe, restored] = persistQueryClient(options)
+    onTestFinished(unsubscribe)
+    await restored
+    async function save(posts: unknown): Promise<void> {
+      queryClient.setQueryData(['posts'], posts)
+      // Version 5.90 would leave a rejection among these unhandled.
+      await Promise.all(saves.mock.results.map(({ value }) => value))
+    }
+    return { save, posts: queryClient.getQueryData(['posts']), persister: options.persister }
+  }
+
+  it.each(KINDS)("restores and removes only a user's own queries, on %s", async (kind) => {
+    const app = await deploy(kind)
+    const ada = await open(app, 'ada')
+    const expectUnrelatedEntries = await app.addUnrelatedEntries()
+    const posts = [{ id: 1, at: new Date(0) }]
+    await ada.save(posts)
+    expect([(await open(app, 'ada')).posts, (await open(app, 'grace')).posts]).toEqual([posts, undefined])
+    await ada.persister.removeClient()
+    expect((await open(app, 'ada')).posts).toBeUndefined()
+    await expectUnrelatedEntries()
   })
 
-  it('TypeORM answers from the cache until the result is removed', async () => {
-    const { DataSource, EntitySchema } = require('typeorm')
-    const { provider } = await recipe('TypeORM', kind)
-    const User = new EntitySchema({
-      name: 'User',
-      columns: { id: { type: Number, primary: true, generated: true }, name: { type: String } },
-    })
-    const source = new DataSource({
-      type: 'sqljs',
-      entities: [User],
-      synchronize: true,
-      cache: { provider, ignoreErrors: true },
-    })
-    await source.initialize()
-    const users = source.getRepository(User)
-    await users.save({ name: 'Ada' })
-    const count = async (cache: unknown) => (await users.find({ cache })).length
-    expect([await count(60_000), await count({ id: 'users', milliseconds: 60_000 })]).toEqual([1, 1])
-    await users.save({ name: 'Grace' })
-    expect([await count(60_000), await count({ id: 'users', milliseconds: 60_000 }), await count(false)]).toEqual([
-      1, 1, 2,
-    ])
-    await source.queryResultCache.remove(['users'])
-    expect([await count(60_000), await count({ id: 'users', milliseconds: 60_000 })]).toEqual([1, 2])
-    await source.queryResultCache.clear()
-    expect(await count(60_000)).toBe(2)
-    await users.find({ where: { name: 'secret' }, cache: 60_000 })
-    expect(await keysInRedis()).not.toContain('secret')
-    await redis?.stop()
-    await users.save({ name: 'Alan' })
-    expect(await count(60_000)).toBe(kind === 'TTLCache' ? 2 : 3)
-    await source.destroy()
+  it('limits its memory', async () => {
+    const app = await deploy('TTLCache')
+    await expectByteLimit(
+      async (user, text) => (await open(app, user)).save([{ text }]),
+      async (user) => (await open(app, user)).posts,
+    )
   })
 
-  it('MikroORM answers from the cache until the result is removed', async () => {
-    const { defineEntity, MikroORM, p } = await import(require.resolve('@mikro-orm/libsql'))
-    const { ResultCache } = await recipe('MikroORM', kind)
-    const errors = captureErrors()
-    await new ResultCache().set('links', [new URL('https://example.com')], '')
-    expect(errors()).toMatch(redis ? /CacheSerializationError/ : /^$/)
-    const User = defineEntity({
-      name: 'User',
-      properties: { id: p.integer().primary(), name: p.string(), born: p.datetime() },
-    })
-    const orm = await MikroORM.init({ entities: [User], dbName: ':memory:', resultCache: { adapter: ResultCache } })
-    await orm.schema.create()
-    const em = () => orm.em.fork()
-    const add = (name: string) =>
-      em()
-        .persist(em().create(User, { name, born: new Date(0) }))
-        .flush()
-    const find = async () =>
-      (await em().find(User, {}, { cache: ['users', 60_000] })).map(({ name, born }: any) => [name, born])
-    await add('Ada')
-    expect(await find()).toEqual([['Ada', new Date(0)]])
-    await add('Grace')
-    expect(await find()).toEqual([['Ada', new Date(0)]])
-    expect(await em().findOne(User, { name: 'secret' }, { cache: 60_000 })).toBeNull()
-    expect(await keysInRedis()).not.toContain('secret')
-    await em().clearCache('users')
-    expect(await find()).toHaveLength(2)
-    await redis?.stop()
-    await add('Alan')
-    expect(await find()).toHaveLength(kind === 'TTLCache' ? 2 : 3)
-    await orm.close()
+  itOnRedis('logs failed saves, restores, and removals while Redis is down', async () => {
+    const app = await deploy('Redis')
+    const ada = await open(app, 'ada')
+    await app.redis!.stop()
+    const [grace] = await Promise.all([open(app, 'grace'), ada.save([]), ada.persister.removeClient()])
+    expect(grace.posts).toBeUndefined()
+    expect(app.errors()).toMatch(/Cache\w+Error/)
   })
 })
