@@ -8,10 +8,12 @@ import { rateLimit } from 'express-rate-limit'
 import session from 'express-session'
 
 const { NODES, PORT = '3000', SECRET = 'only for trying out' } = process.env
+// This cache has no size limit, because evicting a session would log its user out.
 const cache = NODES ? new DistributedCache({ nodes: NODES.split(',') }) : new TTLCache()
 
 const app = express()
-app.use(rateLimit({ windowMs: 60_000, limit: 100, store: new RateLimitStore(cache) }))
+const store = new RateLimitStore(cache, { prefix: 'all:' }) // each limiter needs its own prefix
+app.use(rateLimit({ windowMs: 60_000, limit: 100, store, passOnStoreError: true }))
 app.use(
   session({
     store: new SessionStore(cache),
@@ -29,4 +31,14 @@ app.get('/', (request, response) => {
 
 const server = app.listen(Number(PORT), '127.0.0.1', () => {
   console.log(`http://127.0.0.1:${server.address().port}`)
+})
+
+process.once('SIGTERM', async () => {
+  // Close keep-alive connections after their responses, or they would keep the server running.
+  server.prependListener('request', (_request, response) => response.setHeader('Connection', 'close'))
+  server.keepAliveTimeout = 1
+  // Abort stalled requests before the platform kills the process.
+  setTimeout(() => server.closeAllConnections(), 8000).unref()
+  await new Promise((resolve) => server.close(resolve))
+  await cache.close()
 })

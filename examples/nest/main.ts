@@ -1,9 +1,10 @@
 /**
- * Responses, rate limits and the results of a service, all in one cache. PostgreSQL invalidates the results. With
+ * Responses, rate limits and the results of a service, all in mtaio. PostgreSQL invalidates the results. With
  * NODES=host:port,… several of these servers share them.
  */
 import 'reflect-metadata'
-import { type Cache, TTLCache } from '@mtaio/core'
+import type { Server } from 'node:http'
+import { type Cache, memoryLimit, TTLCache } from '@mtaio/core'
 import { KeyvStore } from '@mtaio/core/keyv'
 import { NestThrottlerStorage } from '@mtaio/core/rate-limit'
 import { withCache } from '@mtaio/decorators'
@@ -24,11 +25,13 @@ import {
 import { APP_GUARD, NestFactory } from '@nestjs/core'
 import { ThrottlerGuard, ThrottlerModule } from '@nestjs/throttler'
 import { Keyv } from 'keyv'
-import { type Database, type Follower, follow, openDatabase } from './database.js'
+import { closeDatabase, type Database, type Follower, follow, openDatabase } from './database.js'
 
 const { NODES, PORT = '3000' } = process.env
-const cache: Cache = NODES ? new DistributedCache({ nodes: NODES.split(',') }) : new TTLCache()
+const cache: Cache = NODES ? new DistributedCache({ nodes: NODES.split(',') }) : new TTLCache(memoryLimit('100mb'))
 cache.on('error', console.error)
+// In memory, the rate limit counters get their own cache so that responses can't evict them.
+const counts = NODES ? cache : new TTLCache({ maxSize: 100_000 })
 
 // Keyv's JSON would turn entities into plain objects, whose @Exclude() fields Nest then sends.
 const responses = new Keyv({ store: new KeyvStore(cache), serialize: undefined, deserialize: undefined })
@@ -84,7 +87,7 @@ class UserController {
     return `removed ${id}\n`
   }
 
-  /** The whole response is kept, for as long as `CacheModule` says. */
+  /** Every visitor gets the same response for a minute, so use `CacheInterceptor` only on public routes. */
   @Get('time')
   @UseInterceptors(CacheInterceptor)
   time() {
@@ -97,7 +100,7 @@ class UserController {
     CacheModule.register({ stores: [responses], ttl: 60_000 }),
     ThrottlerModule.forRoot({
       throttlers: [{ ttl: 60_000, limit: 100 }],
-      storage: new NestThrottlerStorage(cache),
+      storage: new NestThrottlerStorage(counts),
     }),
   ],
   controllers: [UserController],
@@ -114,3 +117,16 @@ class AppModule {}
 const app = await NestFactory.create(AppModule, { logger: ['error', 'warn'] })
 await app.listen(PORT, '127.0.0.1')
 console.log(await app.getUrl())
+
+const server: Server = app.getHttpServer()
+process.once('SIGTERM', async () => {
+  // Close keep-alive connections after their responses, or they would keep the server running.
+  server.prependListener('request', (_request, response) => response.setHeader('Connection', 'close'))
+  server.keepAliveTimeout = 1
+  // Abort stalled requests before the platform kills the process.
+  setTimeout(() => server.closeAllConnections(), 8000).unref()
+  await app.close()
+  await app.get<Follower>('FOLLOWER').close()
+  await cache.close()
+  await closeDatabase(app.get<Database>('DATABASE'))
+})

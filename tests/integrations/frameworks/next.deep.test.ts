@@ -15,6 +15,7 @@ import { command } from '#kit/servers/redis-topologies.js'
 import { textOf } from '../../../packages/distributed/src/redis/transport/reply.js'
 import { many } from '../adapters/next-server.js'
 import { type DistantRedis, KINDS, startDistantRedis } from '../adapters/shared-cache.js'
+import { loadRecipe } from './framework-recipe.js'
 import { startServer } from './server.js'
 
 const folder = fileURLToPath(new URL('next', import.meta.url))
@@ -259,9 +260,10 @@ describe.runIf(KINDS.includes('Redis'))('in operation', () => {
     }
     const counts = () => Promise.all(['mtaio/next:build:*:monday:*', 'mtaio/next-use-cache:*'].map(countLasting))
     expect(await counts()).not.toContain(0)
-    await cache.namespace('next').deleteByPrefix(`build:${buildIdOf(folder)}:monday:`)
-    const results = cache.namespace('next-use-cache')
-    for await (const key of results.keys()) await results.delete(key)
+    const { freeBuild } = loadRecipe<{ freeBuild(cache: DistributedCache, ...ids: string[]): Promise<void> }>(
+      'freeBuild',
+    )
+    await freeBuild(cache, buildIdOf(folder), 'monday')
     expect(await counts()).toEqual([0, 0])
     for (const [index, path] of paths.entries()) expect(await read(first, path)).not.toBe(before[index])
     expect(await read(first, '/fetched')).toBe(data)

@@ -1,6 +1,6 @@
 /** The plugin of docs/frameworks.md in a Nitro server, which Nuxt runs on, too. Needs `npm run build`. */
 import { execFileSync } from 'node:child_process'
-import { mkdirSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import { mkdirSync, readFileSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { DistributedCache } from '@mtaio/distributed'
@@ -8,36 +8,66 @@ import { beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { freePort } from '#kit/servers/redis-server.js'
 import { listOf } from '../../../packages/core/src/adapters/namespace.js'
 import { blockWith } from '../../repository/docs/printed.js'
-import { KINDS, sharedCaches } from '../adapters/shared-cache.js'
-import { startServer } from './server.js'
+import { KINDS, startDistantRedis } from '../adapters/shared-cache.js'
+import { keepBusy, startServer } from './server.js'
 
 const plugin = blockWith('frameworks.md', 'defineNitroPlugin')
-const caches = sharedCaches()
+const page = readFileSync(new URL('../../../docs/frameworks.md', import.meta.url), 'utf8')
 
-const CONFIG = `export default { compatibilityDate: '2026-01-01', runtimeConfig: { app: { buildId: '' } } }`
+const CONFIG = `compatibilityDate: '2026-01-01', runtimeConfig: { app: { buildId: '' } }`
 const ROUTES = {
   'routes/index.ts': `let runs = 0
-    export default defineCachedEventHandler(() => \`\${useRuntimeConfig().app.buildId} \${++runs}\`, { maxAge: 60 })`,
+    export default defineCachedEventHandler(() => \`\${useRuntimeConfig().app.buildId} \${++runs}\`, { maxAge: 600 })`,
+  'routes/me.ts': `export default defineEventHandler((event) => getCookie(event, 'user') ?? 'anonymous')`,
+  'routes/fill.ts': `export default defineEventHandler(async () => {
+      const storage = useStorage('cache:large')
+      for (let page = 0; page < 30; page++) await storage.setItem(String(page), 'x'.repeat(4 * 2 ** 20))
+      return String((await storage.getKeys()).length)
+    })`,
   'routes/driver.ts': `export default defineEventHandler(() => useStorage().getMount('cache').driver.name)`,
 }
 
-/** Nitro 3 no longer imports these by itself. */
-const IMPORTS = `import { defineEventHandler } from 'nitro/h3'
-  import { defineCachedEventHandler, defineNitroPlugin, useRuntimeConfig, useStorage } from 'nitro/runtime'\n`
+/** Nitro 3 doesn't import these automatically. */
+const H3 = `import { defineEventHandler, getCookie } from 'nitro/h3'\n`
+const FIRST_RELEASE = {
+  imports: `${H3}import { defineCachedEventHandler, defineNitroPlugin, useRuntimeConfig, useStorage } from 'nitro/runtime'\n`,
+  config: '',
+}
+const CANDIDATE = {
+  imports: `${H3}import { defineCachedHandler as defineCachedEventHandler } from 'nitro/cache'
+    ${blockWith('frameworks.md', 'nitro/storage')}`,
+  config: `serverDir: '.', ${/set `(.*?)` in `nitro.config.ts`/.exec(page)![1]}`,
+}
 
-describe.each([
-  { major: 2, name: 'nitropack', imports: '' },
-  { major: 3, name: 'nitro', imports: IMPORTS },
-])('Nitro $major', ({ name, imports }) => {
-  const folder = fileURLToPath(new URL(`dist/${name}`, import.meta.url))
+/** In development, Nitro 3 imports its own dependencies from the application, where only npm puts them. */
+function link(name: string, folder: string): void {
   const installed = realpathSync(new URL(`node_modules/${name}`, import.meta.url))
-  const nitro = join(installed, 'dist/cli/index.mjs')
+  symlinkSync(dirname(installed), join(folder, 'node_modules'))
+}
+
+/** The release candidate expects the application to install unstorage and a bundler. */
+function linkCandidate(name: string, folder: string): void {
+  const packages = { [name]: 'nitro-rc', unstorage: 'unstorage-2', rolldown: '.pnpm/node_modules/rolldown' }
+  mkdirSync(join(folder, 'node_modules'))
+  for (const [alias, path] of Object.entries(packages)) {
+    symlinkSync(realpathSync(new URL(`node_modules/${path}`, import.meta.url)), join(folder, 'node_modules', alias))
+  }
+}
+
+const VERSIONS = [
+  { version: '2', name: 'nitropack', node: 20, install: link, imports: '', config: '' },
+  { version: '3.0.0', name: 'nitro', node: 20, install: link, ...FIRST_RELEASE },
+  { version: '3-rc', name: 'nitro', node: 22, install: linkCandidate, ...CANDIDATE },
+].filter(({ node }) => Number.parseInt(process.versions.node, 10) >= node)
+
+describe.each(VERSIONS)('Nitro $version', ({ version, name, install, imports, config }) => {
+  const folder = fileURLToPath(new URL(`dist/nitro-${version}`, import.meta.url))
+  const nitro = join(folder, 'node_modules', name, 'dist/cli/index.mjs')
 
   beforeAll(() => {
     rmSync(folder, { recursive: true, force: true })
     mkdirSync(folder, { recursive: true })
-    // In development, Nitro 3 imports its own dependencies from the application, where only npm puts them.
-    symlinkSync(dirname(installed), join(folder, 'node_modules'))
+    install(name, folder)
   })
 
   function writeApplication(plugin: string): void {
@@ -45,50 +75,71 @@ describe.each([
       mkdirSync(dirname(join(folder, path)), { recursive: true })
       writeFileSync(join(folder, path), imports + text)
     }
-    writeFileSync(join(folder, 'nitro.config.ts'), CONFIG)
+    writeFileSync(join(folder, 'nitro.config.ts'), `export default { ${CONFIG}, ${config} }`)
   }
 
-  /** Starts a server, and returns a function that reads its cached page. */
-  async function start(mode: 'development' | 'production', buildId: string): Promise<() => Promise<string>> {
-    // Nitro 3 takes port 0 for its default, and prints no address while `TEST` is set.
-    const port = String(await freePort())
+  /** Starts a server, and waits until the plugin has mounted the cache. */
+  async function start(mode: 'development' | 'production', buildId: string, port: string) {
     const args =
       mode === 'development' ? [nitro, 'dev', '--port', port, '--host', '127.0.0.1'] : ['.output/server/index.mjs']
     const env = {
       ...process.env,
+      // Nitro 3 prints no address while `TEST` is set.
       TEST: undefined,
+      // Nitro 3 skips its graceful shutdown in CI.
+      CI: undefined,
       PORT: port,
       HOST: '127.0.0.1',
       NODE_ENV: mode,
       NITRO_APP_BUILD_ID: buildId,
     }
-    const { url, stop } = startServer(process.execPath, args, { cwd: folder, env })
+    const { url, stop, terminate } = startServer(process.execPath, args, { cwd: folder, env })
     onTestFinished(stop)
-    const read = async (path: string) => (await fetch((await url) + path)).text()
+    const read = async (path = '/', cookie = '') => (await fetch((await url) + path, { headers: { cookie } })).text()
     await url
     await expect.poll(() => read('/driver'), { timeout: 60_000 }).toBe('mtaio')
-    return () => read('/')
+    return { url: await url, read, terminate }
   }
 
-  it('caches routes in development', async () => {
+  it('in development, caches only the cached routes, and at most 100 MB', async () => {
     writeApplication(plugin)
-    const read = await start('development', 'monday')
+    const { read } = await start('development', 'monday', String(await freePort()))
     expect([await read(), await read()]).toEqual(['monday 1', 'monday 1'])
+    expect([await read('/me', 'user=ada'), await read('/me', 'user=grace'), await read('/me')]).toEqual([
+      'ada',
+      'grace',
+      'anonymous',
+    ])
+    expect(await read('/fill')).toBe('24')
   })
 
-  it.runIf(KINDS.includes('Redis'))('in production on Redis, each build has its own pages, which expire', async () => {
-    const options = { nodes: caches.redis().address, operationTimeout: '20s' }
-    const onRedis = plugin.replace(/new TTLCache.*/, `new DistributedCache(${JSON.stringify(options)})`)
-    writeApplication(`import { DistributedCache } from '@mtaio/distributed'; ${onRedis}`)
-    execFileSync(process.execPath, [nitro, 'build'], { cwd: folder, stdio: 'pipe' })
-    const cache = new DistributedCache(options)
-    onTestFinished(() => cache.close())
-    for (const buildId of ['monday', 'tuesday']) {
-      const read = await start('production', buildId)
-      expect([await read(), await read()]).toEqual([`${buildId} 1`, `${buildId} 1`])
-      const pages = cache.namespace(`unstorage-${buildId}`)
-      const [key] = await listOf(pages.keys())
-      expect(await pages.ttl(key!)).toBeLessThan(Infinity)
-    }
-  })
+  it.runIf(KINDS.includes('Redis'))(
+    'on Redis, each build has its own expiring pages, and survives an outage',
+    async () => {
+      const redis = await startDistantRedis()
+      onTestFinished(() => redis.stop())
+      const options = { nodes: redis.address, operationTimeout: '20s' }
+      const onRedis = plugin.replace(/new TTLCache.*/, `new DistributedCache(${JSON.stringify(options)})`)
+      writeApplication(`import { DistributedCache } from '@mtaio/distributed'; ${onRedis}`)
+      execFileSync(process.execPath, [nitro, 'build'], { cwd: folder, stdio: 'pipe' })
+      const cache = new DistributedCache(options)
+      onTestFinished(() => cache.close())
+      // The release candidate's keys include the host and port, so every deployment uses the same ones.
+      const port = String(await freePort())
+      for (const buildId of ['monday', 'tuesday']) {
+        const { url, read, terminate } = await start('production', buildId, port)
+        expect([await read(), await read()]).toEqual([`${buildId} 1`, `${buildId} 1`])
+        const pages = cache.namespace(`unstorage-${buildId}`)
+        const [key] = await listOf(pages.keys())
+        expect(await pages.ttl(key!)).toBeLessThan(Infinity)
+        await keepBusy(url)
+        await terminate()
+      }
+      const { read } = await start('production', 'tuesday', port)
+      expect(await read()).toBe('tuesday 1')
+      await redis.stop()
+      // This process renders the page for the first time, because the previous response was a hit.
+      expect([await read(), await read()]).toEqual(['tuesday 1', 'tuesday 2'])
+    },
+  )
 })

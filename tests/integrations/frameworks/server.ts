@@ -1,12 +1,16 @@
 /** Servers in processes of their own. */
 import { type SpawnOptions, spawn } from 'node:child_process'
+import { once } from 'node:events'
 
-/** Starts a command that prints an address when it is ready. `stop` ends what it has started, too. */
+/**
+ * Starts a command that prints an address when it is ready. `stop` ends what it has started, too. `terminate` sends
+ * SIGTERM and returns the exit code.
+ */
 export function startServer(
   command: string,
   args: string[],
   options: SpawnOptions,
-): { url: Promise<string>; stop: () => void; output: () => string } {
+): { url: Promise<string>; stop: () => void; terminate: () => Promise<number | null>; output: () => string } {
   // A group of its own: `next start` and npm leave their children alive.
   const child = spawn(command, args, { ...options, stdio: ['ignore', 'pipe', 'pipe'], detached: true })
   let output = ''
@@ -28,5 +32,17 @@ export function startServer(
       // It has ended.
     }
   }
-  return { url, stop, output: () => output }
+  const terminate = async (): Promise<number | null> => {
+    child.kill('SIGTERM')
+    const [code] = await once(child, 'exit', { signal: AbortSignal.timeout(30_000) })
+    return code
+  }
+  return { url, stop, terminate, output: () => output }
+}
+
+/** Sends requests over keep-alive connections until the server stops accepting them. Resolves once traffic is flowing. */
+export async function keepBusy(url: string): Promise<void> {
+  const request = async (): Promise<string> => (await fetch(url)).text()
+  const repeat = (): void => void request().then(repeat, () => {})
+  await Promise.all(Array.from({ length: 4 }, () => request().then(repeat)))
 }

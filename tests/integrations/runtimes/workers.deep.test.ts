@@ -1,12 +1,13 @@
 /** The built packages in Cloudflare's runtime. Needs `npm run build`. */
 import { once } from 'node:events'
-import { mkdtempSync, rmSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { createServer, type ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { type RedisServer, requireRedis, startRedisServer } from '#kit/servers/redis-server.js'
+import { blockWith } from '../../repository/docs/printed.js'
 import { installWorkerd, startWorker, type Worker } from './workerd.js'
 
 const folder = mkdtempSync(join(tmpdir(), 'mtaio-worker-'))
@@ -166,4 +167,25 @@ describe.runIf(requireRedis())('Redis', () => {
     ;(await sourceRequest('renewed', 2)).end('new')
     await until(async () => expect(await worker.ask('/refresh/renewed')).toBe('new'))
   })
+})
+
+it.runIf(requireRedis())("the manual's Worker gets hits, and responds while Redis is down", async () => {
+  const redis = await startRedisServer()
+  const file = 'dist/printed-worker.ts'
+  // A random name identifies each load.
+  const recipe = blockWith('frameworks.md', 'ctx.waitUntil').replace("'Tea'", 'crypto.randomUUID()')
+  mkdirSync(new URL('dist', import.meta.url), { recursive: true })
+  writeFileSync(new URL(file, import.meta.url), recipe)
+  const worker = await startWorker(program, folder, {
+    file,
+    date: '2026-04-01',
+    bindings: { REDIS_URL: `text = "redis://127.0.0.1:${redis.port}"` },
+    fields: 'compatibilityFlags = ["nodejs_compat"],',
+  })
+  onTestFinished(() => worker.stop())
+  const products = [{ name: expect.any(String) }]
+  expect(await worker.ask('/')).toEqual(products)
+  await until(async () => expect(await worker.ask('/')).toEqual(await worker.ask('/')))
+  await redis.kill()
+  expect(await worker.ask('/')).toEqual(products)
 })

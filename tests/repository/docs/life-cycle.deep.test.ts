@@ -1,12 +1,12 @@
-/** What the manual advises for an application that is edited, shut down and started again. */
+/** What the manual advises for an application that is edited or shut down. */
 import { EventEmitter, once } from 'node:events'
-import { createServer } from 'node:http'
+import { Agent, createServer, get, type IncomingMessage, type ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import v8 from 'node:v8'
-import { type Cache, dump, restore, TTLCache } from '@mtaio/core'
+import { text } from 'node:stream/consumers'
+import type { Cache } from '@mtaio/core'
 import { withCache } from '@mtaio/decorators'
 import { createCache } from '@mtaio/distributed'
-import { expect, it, onTestFinished } from 'vitest'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { KINDS, sharedCaches } from '../../integrations/adapters/shared-cache.js'
 import { blockWith, evaluate } from './printed.js'
 
@@ -27,27 +27,72 @@ it.runIf(KINDS.includes('Redis')).each([
   expect(await run(async () => 'edited')).toBe(expected)
 })
 
-it.each(KINDS)('a request that is running at the shutdown can still use its %s', async (kind) => {
-  const [cache] = await caches.open(kind)
-  const server = createServer().listen(0, '127.0.0.1')
-  onTestFinished(() => server.close().closeAllConnections())
-  await once(server, 'listening')
-  const process = new EventEmitter()
-  await evaluate(blockWith('frameworks.md', 'SIGTERM'), { process, server, cache })
+describe.each(KINDS)('graceful shutdown with %s', (kind) => {
+  /** Starts a server that has one keep-alive client. The recipe's deadline only passes when the test says so. */
+  async function start() {
+    const [cache] = await caches.open(kind)
+    // Servers behind a load balancer keep idle connections open for a long time.
+    const server = createServer({ keepAliveTimeout: 600_000 }).listen(0, '127.0.0.1')
+    onTestFinished(() => server.close().closeAllConnections())
+    await once(server, 'listening')
+    const { port } = server.address() as AddressInfo
+    const agent = new Agent({ keepAlive: true, maxSockets: 1 })
+    const process = new EventEmitter()
+    const setTimeout = vi.fn((_callback: () => void) => ({ unref() {} }))
+    await evaluate(blockWith('frameworks.md', 'SIGTERM'), { process, server, cache, setTimeout })
+    const request = async (): Promise<string> => {
+      const [response] = await once(get({ host: '127.0.0.1', port, agent }), 'response')
+      return text(response as IncomingMessage)
+    }
+    const body = request()
+    const response: ServerResponse = (await once(server, 'request'))[1]
+    return {
+      cache,
+      server,
+      request,
+      inFlight: { body, response },
+      terminate: () => process.emit('SIGTERM'),
+      passDeadline: () => setTimeout.mock.lastCall?.[0](),
+      expectClosed: () => vi.waitFor(() => expect(cache.get('key')).rejects.toThrow('closed'), 15_000),
+    }
+  }
 
-  const answer = fetch(`http://127.0.0.1:${(server.address() as AddressInfo).port}`)
-  const [, response] = await once(server, 'request')
-  const shutdown = process.listeners('SIGTERM')[0]!()
-  await cache.set('key', 'value')
-  response.setHeader('connection', 'close').end(await cache.get('key'))
-  expect(await (await answer).text()).toBe('value')
-  await shutdown
-  await expect(cache.get('key')).rejects.toThrow('closed')
-})
+  it('lets an in-flight request use the cache', async () => {
+    const { cache, inFlight, terminate, expectClosed } = await start()
+    terminate()
+    await cache.set('key', 'value')
+    inFlight.response.end(await cache.get('key'))
+    expect(await inFlight.body).toBe('value')
+    await expectClosed()
+  })
 
-it('a dump through v8.serialize keeps dates, and the results of a withCache with a namespace', async () => {
-  const [before, after] = [new TTLCache(), new TTLCache()]
-  await withCache(before, { namespace: 'since' })(async () => new Date(0))()
-  restore(after, v8.deserialize(v8.serialize(dump(before))))
-  expect(await withCache(after, { namespace: 'since' })(async () => new Date())()).toEqual(new Date(0))
+  it('closes a keep-alive connection that becomes idle after the signal', async () => {
+    const { inFlight, terminate, expectClosed } = await start()
+    inFlight.response.write('first')
+    terminate()
+    inFlight.response.end(' and last')
+    expect(await inFlight.body).toBe('first and last')
+    await expectClosed()
+  })
+
+  it('closes a keep-alive connection whose client keeps sending requests', async () => {
+    const { server, request, inFlight, terminate, expectClosed } = await start()
+    server.on('request', (_request, response) => response.end())
+    const queued = Promise.allSettled(Array.from({ length: 10 }, request))
+    inFlight.response.write('first')
+    terminate()
+    inFlight.response.end()
+    expect((await queued).filter(({ status }) => status === 'fulfilled').length).toBeLessThanOrEqual(1)
+    await expectClosed()
+  })
+
+  it('aborts an endless response at the deadline', async () => {
+    const { inFlight, terminate, passDeadline, expectClosed } = await start()
+    inFlight.response.write('data: first\n\n')
+    const outcome = inFlight.body.catch(({ code }) => code)
+    terminate()
+    passDeadline()
+    await expectClosed()
+    expect(await outcome).toBe('ECONNRESET')
+  })
 })

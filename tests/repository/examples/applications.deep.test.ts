@@ -1,8 +1,10 @@
 /** The applications of frameworks start by one command and answer. */
+import { existsSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { expect, it, onTestFinished } from 'vitest'
 import { requirePostgres, startPostgres } from '#kit/servers/postgres-server.js'
-import { startServer } from '../../integrations/frameworks/server.js'
+import { KINDS, startDistantRedis } from '../../integrations/adapters/shared-cache.js'
+import { keepBusy, startServer } from '../../integrations/frameworks/server.js'
 
 const root = fileURLToPath(new URL('../../..', import.meta.url))
 
@@ -48,4 +50,31 @@ it.runIf(requirePostgres())('NestJS: a service shows the row that psql has chang
   await postgres.psql("update nest.users set name = 'Augusta' where id = 7")
   // The example allows 100 requests per minute.
   await expect.poll(read, { timeout: 30_000, interval: 400 }).toMatchObject({ name: 'Augusta' })
+})
+
+// Node.js runs these files directly, because npm would intercept the signal.
+it.runIf(KINDS.includes('Redis') && requirePostgres()).each([
+  ['express/server.js', '/missing', 404],
+  ['nest/dist/main.js', '/users/7', 200],
+])('%s exits cleanly on SIGTERM under keep-alive traffic, and survives a Redis outage', async (file, path, status) => {
+  // The tests above compile the NestJS example, unless they were filtered out.
+  if (!existsSync(`${root}examples/${file}`)) await start('nest')
+  const redis = await startDistantRedis()
+  onTestFinished(() => redis.stop())
+  const DATABASE_URL = file.startsWith('nest') ? (await startPostgres()).url() : undefined
+  const env = { ...process.env, PORT: '0', NODES: redis.address, DATABASE_URL }
+  const run = () => {
+    const server = startServer(process.execPath, [`examples/${file}`], { cwd: root, env })
+    onTestFinished(server.stop)
+    return server
+  }
+  const first = run()
+  await keepBusy((await first.url) + path)
+  expect(await first.terminate()).toBe(0)
+
+  const second = run()
+  const url = await second.url
+  await redis.stop()
+  expect((await fetch(url + path)).status).toBe(status)
+  expect(await second.terminate()).toBe(0)
 })

@@ -1,0 +1,64 @@
+/** The Express recipe in docs/frameworks.md, with the routes that an application would add. */
+import type { RequestListener } from 'node:http'
+import type { Cache } from '@mtaio/core'
+import { describe, expect, it } from 'vitest'
+import { listen } from '../adapters/listen.js'
+import { KINDS, sharedCaches, startDistantRedis } from '../adapters/shared-cache.js'
+import { loadRecipe } from './framework-recipe.js'
+
+const caches = sharedCaches()
+
+const ROUTES = `
+  const logins = new RateLimitStore(cache, { prefix: 'login:' })
+  app.get('/login/:name', rateLimit({ limit: 2, store: logins }), (request, response) => {
+    request.session.name = request.params.name
+    response.end()
+  })
+  app.get('/unblock', (_request, response) => logins.resetAll().then(() => response.end()))
+  app.get('/logout', (request, response) => request.session.destroy(() => response.end()))
+  app.get('/me', (request, response) => response.send(request.session.name ?? 'anonymous'))
+  export { app }`
+
+async function start(shared: Cache) {
+  const { app } = loadRecipe<{ app: RequestListener }>('express-rate-limit', { shared, append: ROUTES })
+  const url = await listen(app)
+  return async (path: string, cookie = '') => {
+    const response = await fetch(url + path, { headers: { cookie } })
+    return {
+      status: response.status,
+      body: await response.text(),
+      cookie: response.headers.get('set-cookie')?.split(';')[0],
+      remaining: response.headers.get('x-ratelimit-remaining'),
+    }
+  }
+}
+
+describe.each(KINDS)('with %s', (kind) => {
+  it('keeps users separate, and a new server sees their logins and logouts', async () => {
+    const [first, second] = await caches.open(kind)
+    const send = await start(first)
+    const cookies = [(await send('/login/ada')).cookie, (await send('/login/grace')).cookie, undefined]
+    const namesOn = (get: typeof send) => Promise.all(cookies.map(async (cookie) => (await get('/me', cookie)).body))
+    expect(await namesOn(send)).toEqual(['ada', 'grace', 'anonymous'])
+    await send('/logout', cookies[0])
+    expect(await namesOn(await start(second))).toEqual(['anonymous', 'grace', 'anonymous'])
+  })
+
+  it('resets a second limiter without affecting the first one or the sessions', async () => {
+    const get = await start((await caches.open(kind))[0])
+    const { cookie } = await get('/login/ada')
+    expect([(await get('/login/grace')).status, (await get('/login/alan')).status]).toEqual([200, 429])
+    await get('/unblock')
+    expect((await get('/login/alan')).status).toBe(200)
+    expect(await get('/me', cookie)).toMatchObject({ body: 'ada', remaining: '94' })
+  })
+})
+
+it.runIf(KINDS.includes('Redis'))('fails only the requests that have a session while Redis is down', async () => {
+  const redis = await startDistantRedis()
+  const [cache] = await caches.open('Redis', { nodes: redis.address, operationTimeout: '2s' })
+  const get = await start(cache)
+  const { cookie } = await get('/login/ada')
+  await redis.stop()
+  expect(await Promise.all([get('/me', cookie), get('/me')])).toMatchObject([{ status: 500 }, { status: 200 }])
+})

@@ -1,0 +1,65 @@
+/** The Hono recipe in docs/frameworks.md, with the routes that an application would add. */
+import type { Cache } from '@mtaio/core'
+import type { WebCacheStorage } from '@mtaio/core/http'
+import type { Hono } from 'hono'
+import { afterEach, describe, expect, it } from 'vitest'
+import { KINDS, sharedCaches, startDistantRedis } from '../adapters/shared-cache.js'
+import { loadRecipe } from './framework-recipe.js'
+
+const caches = sharedCaches()
+afterEach(() => void Reflect.deleteProperty(globalThis, 'caches'))
+
+function start(shared?: Cache): { app: Hono; storage: WebCacheStorage } {
+  return loadRecipe('hono/cache', { shared, append: 'const storage = caches; export { app, storage }' })
+}
+
+describe.each(KINDS)('with %s', (kind) => {
+  it('serves a hit that equals the miss and has no Age header', async () => {
+    const [first, second] = await caches.open(kind)
+    const miss = await start(first).app.request('/products')
+    const hit = await start(second).app.request('/products')
+    expect(second.namespace('caches').namespace('=products').getStats().hits).toBe(1)
+    expect([hit.status, [...hit.headers], await hit.text()]).toEqual([200, [...miss.headers], await miss.text()])
+    expect(hit.headers.has('age')).toBe(false)
+  })
+
+  it.each(['/users/me', '/products/mine'])('gives each visitor their own response when %s is added', async (path) => {
+    const { app } = start((await caches.open(kind))[0])
+    app.get(path, (c) => c.text(c.req.header('cookie') ?? 'anonymous'))
+    for (const cookie of ['user=ada', 'user=grace', undefined]) {
+      const response = await app.request(path, { headers: cookie ? { cookie } : {} })
+      expect(await response.text()).toBe(cookie ?? 'anonymous')
+    }
+  })
+
+  it('caches.delete removes the responses, and keeps other web caches and sessions', async () => {
+    const [cache, other] = await caches.open(kind)
+    const { app, storage } = start(cache)
+    const sessions = cache.namespace('sessions', { originals: true })
+    await sessions.set('ada', 'logged in')
+    const [products, articles] = [await storage.open('products'), await storage.open('articles')]
+    await articles.put('http://localhost/articles', new Response('news'))
+    await app.request('/products')
+    expect(await products.keys()).toHaveLength(1)
+    await start(other).storage.delete('products')
+    expect(await products.keys()).toHaveLength(0)
+    expect(await articles.keys()).toHaveLength(1)
+    expect(await sessions.get('ada')).toBe('logged in')
+  })
+})
+
+it('keeps at most 100 MB of responses in memory', async () => {
+  const responses = await start().storage.open('products')
+  const body = new Uint8Array(4 * 2 ** 20)
+  for (let page = 0; page < 30; page++) await responses.put(`http://localhost/${page}`, new Response(body))
+  expect((await responses.keys()).length).toBe(24)
+})
+
+it.runIf(KINDS.includes('Redis'))('responds while Redis is down', async () => {
+  const redis = await startDistantRedis()
+  const [cache] = await caches.open('Redis', { nodes: redis.address, operationTimeout: '1s' })
+  const { app } = start(cache)
+  const before = await (await app.request('/products')).json()
+  await redis.stop()
+  expect(await (await app.request('/products')).json()).toEqual(before)
+})
