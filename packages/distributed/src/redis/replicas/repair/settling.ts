@@ -8,7 +8,6 @@ import { contentOf } from '../../server/documents/documents.js'
 import type { Replica } from '../../server/replica.js'
 import { MAX_AGE } from '../notes/known-notes.js'
 import type { ReplicaSet } from '../replica-set.js'
-import type { Progress } from './catch-up.js'
 import { ask } from './walk.js'
 
 /** How often to check whether all servers have caught up, in ms. */
@@ -99,5 +98,5 @@ function whyUnsettled({ notes, ownNote, sources }: ReplicaSet, began: number): C
  */
 async function progressOf({ all, deps }: ReplicaSet): Promise<string | undefined> {
   const { reply } = await all[0]!.bookkeeping.get(catchUpKeyOf(deps.root))
-  return JSON.stringify(contentOf(reply), ['servers', 'cursor', 'renewals'] satisfies (keyof Progress)[])
+  return JSON.stringify(contentOf(reply), ['servers', 'cursor', 'renewals'])
 }
