@@ -83,7 +83,7 @@ describe.runIf(requireRedis())('the TSDoc examples', () => {
     expect(await sessions.get('session')).toBe('Ada')
   })
 
-  it.each([
+  it.each<readonly [string, string]>([
     ...deletes,
     ['getOrSet', load],
     ['getOrSetMany', loadMany],
