@@ -1,5 +1,6 @@
 import { describe, expect, it, vi } from 'vitest'
 import { MAX_TEXT_LENGTH } from '../shape.js'
+import type { ForeignKey } from './cascades.js'
 import { ConnectionWrites, OwnWrites } from './own-writes.js'
 
 const TABLES = ['public.users', 'billing.users', 'public.posts', 'public."Order Items"', 'public.bücher']
@@ -134,5 +135,95 @@ describe('a check of the catalog', () => {
     expect(onCatalogChanged).not.toHaveBeenCalled()
     connection.commit()
     expect(onCatalogChanged).toHaveBeenCalledOnce()
+  })
+})
+
+describe('cascades with a schema per tenant', () => {
+  /** In each schema, `t0` cascades to `t1`, which cascades to `t2`, and so on up to `t90`. */
+  function openTenants(count: number) {
+    const schemas = Array.from({ length: count }, (_, index) => `tenant${index}`)
+    const names = Array.from({ length: 91 }, (_, index) => `t${index}`)
+    const tables = schemas
+      .flatMap((schema) => names.map((name) => `${schema}.${name}`))
+      .map((name) => ({ oid: name, name, tag: name }))
+    const foreignKeys = schemas.flatMap((schema) =>
+      names.slice(1).map(
+        (child, index): ForeignKey => ({
+          parent: `${schema}.t${index}`,
+          parentName: `t${index}`,
+          parentColumns: ['id'],
+          child: `${schema}.${child}`,
+          childColumns: ['parent_id'],
+          onDelete: 'c',
+          onUpdate: 'c',
+        }),
+      ),
+    )
+    const opened = open()
+    opened.ownWrites.follow(tables, foreignKeys)
+    const written = () => names.filter((name) => opened.ownWrites.hasAnyOf([`tenant0.${name}`]))
+    return { ...opened, names, tables, written }
+  }
+
+  /** Counts the insertions into maps and sets, as a measure of work that doesn't depend on the machine. */
+  function insertionsDuring(work: () => void): number {
+    const [{ set }, { add }] = [Map.prototype, Set.prototype]
+    let count = 0
+    Map.prototype.set = function (key, value) {
+      count++
+      return set.call(this, key, value)
+    }
+    Set.prototype.add = function (value) {
+      count++
+      return add.call(this, value)
+    }
+    try {
+      work()
+    } finally {
+      Map.prototype.set = set
+      Set.prototype.add = add
+    }
+    return count
+  }
+
+  it.each([
+    ['delete from tenant1.t0 where id = 1', 'delete from tenant2.t0 where id = 2'],
+    ['update t0 set id = 1, a = 1', 'update t0 set b = 2, id = 2'],
+    ['truncate tenant1.t0 cascade', 'truncate tenant2.t0 cascade'],
+  ])('add almost no work to an INSERT after a similar statement: %s', (first, second) => {
+    const { run } = openTenants(30)
+    run(first)
+    const baseline = insertionsDuring(() => run('insert into t0 values (1)'))
+    expect(insertionsDuring(() => run(second))).toBeLessThan(baseline + 10)
+  })
+
+  it('depend on the kind of statement and on the current foreign keys', () => {
+    const { run, ownWrites, tables, written } = openTenants(2)
+    const writtenBy = (text: string): string[] => {
+      ownWrites.beforePoll()()
+      run(text)
+      return written()
+    }
+    expect(writtenBy('update t88 set name = 1')).toEqual(['t88'])
+    expect(writtenBy('update t88 set id = 1')).toEqual(['t88', 't89'])
+    expect(writtenBy('delete from t88')).toEqual(['t88', 't89', 't90'])
+    expect(writtenBy('delete from t89')).toEqual(['t89', 't90'])
+    ownWrites.follow(tables, [])
+    expect(writtenBy('delete from t88')).toEqual(['t88'])
+  })
+
+  it.each(['one transaction', 'separate transactions'])('last until the next poll after many writes in %s', (mode) => {
+    const { run, connection, ownWrites, names, written } = openTenants(2)
+    const endEarlierPoll = ownWrites.beforePoll()
+    for (let index = 0; index < names.length; index += 2) {
+      const text = `update t${index} set id = 1`
+      if (mode === 'one transaction') connection.add(text)
+      else run(text)
+    }
+    connection.commit()
+    endEarlierPoll()
+    expect(written()).toEqual(names)
+    ownWrites.beforePoll()()
+    expect([written(), ownWrites.isEmpty]).toEqual([[], true])
   })
 })
