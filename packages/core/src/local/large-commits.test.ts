@@ -1,7 +1,7 @@
-/** The work that a commit does to find entries that it may evict. */
-import { POLICIES, type PolicyFactory } from '@mtaio/policies'
+/** Which entries a commit evicts, and how much work it takes to find them. */
+import { adaptive, POLICIES, type PolicyFactory } from '@mtaio/policies'
 import { describe, expect, it } from 'vitest'
-import { TTLCache } from '../index.js'
+import { dump, restore, TTLCache } from '../index.js'
 
 const SIZE = 2000
 
@@ -43,5 +43,36 @@ describe.each(Object.entries(POLICIES))('a commit to a full %s cache', (_, makeP
     await cache.transaction((txn) => txn.set('heavy', 1, { weight: 1000 }))
     expect(work.searches).toBeLessThanOrEqual(10)
     expect([cache.sync.has('heavy'), cache.size]).toEqual([true, SIZE - 1000 + 1])
+  })
+})
+
+describe('hot keys survive', () => {
+  /** Fills a cache, and then reads every fourth key. */
+  function cacheWithHotKeys(evictionPolicy: PolicyFactory, size: number, limit = 'maxSize') {
+    const cache = new TTLCache<number>({ [limit]: size, evictionPolicy })
+    const keys = keysOf('old', size)
+    for (const key of keys) cache.sync.set(key, 0)
+    const hot = keys.filter((_, index) => index % 4 === 1 && index < 0.75 * size)
+    for (let round = 0; round < 3; round++) cache.sync.getMany(hot)
+    return { cache, hot }
+  }
+
+  describe.each(Object.entries(POLICIES).filter(([name]) => name !== 'fifo'))('in a full %s cache', (_, policy) => {
+    it.each([
+      [60, 'maxSize', 200],
+      [60, 'maxWeight', 200],
+      [600, 'maxSize', 2000],
+    ])('when a transaction adds %i keys with a %s of %i', async (count, limit, size) => {
+      const { cache, hot } = cacheWithHotKeys(policy, size, limit)
+      await cache.transaction((txn) => txn.setMany(keysOf('new', count).map((key) => [key, 1] as const)))
+      expect(hot.filter((key) => !cache.sync.has(key))).toEqual([])
+    })
+  })
+
+  it('in part when an adaptive cache is restored into a smaller one', () => {
+    const { cache, hot } = cacheWithHotKeys(adaptive, 2000)
+    const smaller = new TTLCache<number>({ maxSize: 1400, evictionPolicy: adaptive })
+    restore(smaller, dump(cache))
+    expect(hot.filter((key) => smaller.sync.has(key)).length).toBeGreaterThan(hot.length / 2)
   })
 })
