@@ -1,4 +1,4 @@
-import { adaptive, EvictionPolicy } from '@mtaio/policies'
+import { adaptive, EvictionPolicy, POLICIES } from '@mtaio/policies'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { seededRandom } from '../../../policies/src/testing/seeded-random.js'
@@ -165,6 +165,57 @@ describe('the store', () => {
     cache.find('b', 60)
     cache.store.sweep(200)
     expect(changed).toEqual(['a', 'b', 'a', 'c', 'b', 'b', 'c'])
+  })
+})
+
+describe('compaction', () => {
+  /** Returns a store in which every other entry has been removed, so that all of its buffers are half empty. */
+  function halfExpired(): Cache {
+    const cache = new Cache()
+    for (let i = 0; i < 20_000; i++) cache.set(`key:${i}`, bytes(2000, i), i % 2 === 0 ? 1 : NEVER)
+    for (let i = 0; i < 20_000; i++) cache.find(`key:${i}`, 1)
+    return cache
+  }
+
+  it('is spread over many writes after half of the entries expire', () => {
+    const cache = halfExpired()
+    let mostFreed = 0
+    for (let i = 0; i < 2000; i++) {
+      const before = cache.store.memory
+      cache.set(`new:${i}`, bytes(2000))
+      mostFreed = Math.max(mostFreed, before - cache.store.memory)
+    }
+    expect(mostFreed).toBeLessThan(2 * MB)
+    expect(cache.store.memory).toBeLessThan(32 * MB)
+  })
+
+  it('frees memory and keeps the remaining values without further writes', () => {
+    const cache = halfExpired()
+    for (let i = 0; i < 20; i++) cache.store.sweep(1)
+    expect(cache.store.memory).toBeLessThan(27 * MB)
+    for (let i = 1; i < 20_000; i += 50) expect(cache.get(`key:${i}`)).toBe(String.fromCharCode(i % 256).repeat(2000))
+  })
+
+  describe.each(['lru', 'lfu', 'adaptive'] as const)('keeps a store with hot keys within maxMemory with %s', (name) => {
+    it.each([
+      { megabytes: 16, length: 100_000, writes: 300 },
+      { megabytes: 16, length: 5_000_000, writes: 4 },
+      { megabytes: 1, length: 1, writes: 15_000 },
+    ])('during a stream of $length-byte values', ({ megabytes, length, writes }) => {
+      const cache = new Cache({ maxMemory: megabytes * MB, evictionPolicy: POLICIES[name] })
+      const keys = Array.from({ length: 300 * megabytes }, (_, i) => `key:${i}`)
+      for (const key of keys) cache.set(key, bytes(2000))
+      const hot = keys.filter((_, i) => i % (4 * megabytes) === 0)
+      const value = bytes(length)
+      let most = 0
+      for (let i = 0; i < writes; i++) {
+        if (i % (writes / 100) < 1) for (const key of hot) cache.get(key)
+        cache.set(`${i}`, value)
+        most = Math.max(most, cache.store.memory)
+      }
+      expect(most).toBeLessThanOrEqual(megabytes * MB)
+      expect(hot.filter((key) => cache.get(key) !== '\x01'.repeat(2000))).toEqual([])
+    })
   })
 })
 
