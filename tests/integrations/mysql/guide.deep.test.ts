@@ -1,14 +1,18 @@
 /** Runs the settings, the grants and the example of docs/mysql.md as they are printed. */
-import { TTLCache } from '@mtaio/core'
+import { memoryLimit, TTLCache } from '@mtaio/core'
 import { followMysql, type MysqlFollower } from '@mtaio/core/mysql'
 import mysql from 'mysql2/promise'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { MYSQL_KINDS, requireMysql, startMysql } from '#kit/servers/mysql-server.js'
-import { blockWith, evaluate, tableBelow } from '../../repository/docs/printed.js'
+import { blockWith, evaluate, exampleWith, tableBelow } from '../../repository/docs/printed.js'
+import { watchUncaughtErrors } from '../postgres/broken-connections.js'
+import { eventually } from '../postgres/database.js'
+import { expectMemoryLimit } from '../postgres/memory-limit.js'
 import { failureOf, openDatabase } from './database.js'
 import { prepareTls } from './tls.js'
 
 interface Example {
+  readonly cache: TTLCache
   readonly follower: MysqlFollower
   postsOf(id: number): Promise<unknown>
 }
@@ -19,7 +23,8 @@ function printedSettings(): Record<string, string | true> {
 }
 
 describe.each(MYSQL_KINDS)('the guide on %s', (kind) => {
-  it.runIf(requireMysql(kind))('invalidates the posts of one author, and all after an unlogged write', async () => {
+  it.runIf(requireMysql(kind))('invalidates changed posts, survives a restart, and limits memory', async () => {
+    const uncaught = watchUncaughtErrors()
     const { settings, ca } = await prepareTls()
     const server = await startMysql(kind, { settings: { ...settings, ...(kind === 'mariadb' && printedSettings()) } })
     await server.query(`create database blog; use blog;
@@ -30,8 +35,16 @@ describe.each(MYSQL_KINDS)('the guide on %s', (kind) => {
       ${blockWith('mysql.md', 'grant replication')}`)
     const findPosts = vi.fn((id: number) => server.query(`select title from blog.posts where author_id = ${id}`))
     const code = blockWith('mysql.md', 'followMysql(').replace(/^import .*/gm, '')
-    const names = { TTLCache, followMysql, mysql, findPosts, ca, url: server.url('blog', 'follower:secret') }
-    const { follower, postsOf } = await evaluate<Example>(`${code}\nreturn { follower, postsOf }`, names)
+    const names = {
+      TTLCache,
+      memoryLimit,
+      followMysql,
+      mysql,
+      findPosts,
+      ca,
+      url: server.url('blog', 'follower:secret'),
+    }
+    const { cache, follower, postsOf } = await evaluate<Example>(`${code}\nreturn { cache, follower, postsOf }`, names)
     onTestFinished(follower.close)
     expect([await postsOf(7), await postsOf(8)]).toEqual([[{ title: 'old' }], [{ title: 'other' }]])
 
@@ -46,6 +59,24 @@ describe.each(MYSQL_KINDS)('the guide on %s', (kind) => {
     await server.query(blockWith('mysql.md', 'alter table'), 'blog')
     await follower.sync()
     expect(await postsOf(8)).toEqual([{ title: 'restored' }])
+
+    const hover = exampleWith('core/src/mysql/follow.ts', 'followMysql(').replace(/^(import|declare) .*/gm, '')
+    const users = new TTLCache()
+    onTestFinished(() => users.close())
+    await evaluate(hover, {
+      ...names,
+      createConnection: mysql.createConnection,
+      cache: users,
+      db: { findUser: () => null },
+    })
+    expect(await users.has('user:7')).toBe(true)
+
+    await server.restart()
+    await server.query("update blog.posts set title = 'restarted'; insert into blog.users values (7)")
+    await eventually(() => postsOf(8)).toEqual([{ title: 'restarted' }])
+    await eventually(() => users.has('user:7')).toBe(false)
+    expect(uncaught).toEqual([])
+    await expectMemoryLimit(cache)
   })
 
   it.runIf(requireMysql(kind))('has the table of hosted services to which errors about settings lead', async () => {

@@ -1,6 +1,14 @@
 /** The tests of the middleware of docs/queries.md, as it is printed, on real servers. Two files run them on two Nodes. */
 import { once } from 'node:events'
-import { Agent, type ClientRequest, createServer, type IncomingMessage, request, type Server } from 'node:http'
+import {
+  Agent,
+  type ClientRequest,
+  createServer,
+  type IncomingMessage,
+  type RequestOptions,
+  request,
+  type Server,
+} from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { finished } from 'node:stream'
 import { json } from 'node:stream/consumers'
@@ -14,12 +22,15 @@ import { eventually, HAS_POSTGRES, requireFramework, usePostgres } from '../post
 import { outcomeBetween } from './cached-pool.js'
 import { runSetUp, withoutImports } from './printed-set-up.js'
 import { SHOP } from './shop-orms.js'
+import { stopClocks } from './stop-clocks.js'
 
 /** The middleware covers the first path only. */
 const [CACHED, PLAIN] = ['/catalog/lamp', '/cart']
 const NAME = 'select name from products where id = 1'
+const LOGINS = `create table logins as select * from (values ('ada', 1), ('grace', 2)) as given (token, favorite)`
 /** It arrives in several chunks, so its end is an event of the socket. */
 const LARGE_BODY = { padding: 'x'.repeat(90_000) }
+const WRITE_METHODS = ['POST', 'PUT', 'PATCH', 'DELETE']
 
 interface Application {
   /** Runs the framework's line of the recipe, with these names. */
@@ -27,7 +38,7 @@ interface Application {
   /** Runs before the middleware, as a login check does. */
   before(): Promise<void>
   /** Answers both paths. */
-  handle(body: unknown): Promise<object>
+  handle(body: unknown, token: string | undefined): Promise<object>
 }
 
 const FRAMEWORKS: Record<string, (application: Application) => Promise<Server>> = {
@@ -35,9 +46,11 @@ const FRAMEWORKS: Record<string, (application: Application) => Promise<Server>> 
     const app = express()
     app.use((_request, _response, next) => before().then(next))
     await install({ app })
-    // The body is parsed inside of the scope, which has to outlast that.
     app.use(express.json())
-    app.all([CACHED, PLAIN], async (request, response) => void response.json(await handle(request.body)))
+    app.all(
+      [CACHED, PLAIN],
+      async (request, response) => void response.json(await handle(request.body, request.headers.authorization)),
+    )
     app.use((_error: unknown, _request: unknown, response: express.Response, _next: unknown) => {
       response.status(500).json({})
     })
@@ -48,9 +61,9 @@ const FRAMEWORKS: Record<string, (application: Application) => Promise<Server>> 
     app.addHook('preHandler', before)
     app.register(async (plugin) => {
       await install({ plugin })
-      plugin.all(CACHED, (request) => handle(request.body))
+      plugin.all(CACHED, (request) => handle(request.body, request.headers.authorization))
     })
-    app.all(PLAIN, (request) => handle(request.body))
+    app.all(PLAIN, (request) => handle(request.body, request.headers.authorization))
     await app.ready()
     return app.server
   },
@@ -60,8 +73,13 @@ const FRAMEWORKS: Record<string, (application: Application) => Promise<Server>> 
     const hono = new Hono()
     hono.use((_context: unknown, next: () => Promise<void>) => before().then(next))
     await install({ hono })
-    hono.on(['GET', 'POST'], [CACHED, PLAIN], async (context: any) =>
-      context.json(await handle(context.req.method === 'POST' ? await context.req.json() : undefined)),
+    hono.on(['GET', ...WRITE_METHODS], [CACHED, PLAIN], async (context: any) =>
+      context.json(
+        await handle(
+          context.req.header('content-type') && (await context.req.json()),
+          context.req.header('authorization'),
+        ),
+      ),
     )
     hono.onError((_error: unknown, context: any) => context.json({}, 500))
     return createAdaptorServer({ fetch: hono.fetch, overrideGlobalObjects: false })
@@ -73,17 +91,20 @@ export function describeMiddleware(): void {
 
   /** Starts a server whose cached route has hits. Tests replace the members of `steps` to hold a request, or to fail it. */
   async function start(framework: string) {
-    const database = await postgres.open(SHOP, { products: [] })
-    const { cached, getStats, pool, sync } = await runSetUp(database.url)
+    const database = await postgres.open(SHOP + LOGINS, { products: [], logins: [] })
+    const { cached, uncached, getStats, pool, sync } = await runSetUp(database.url)
     const readName = async (): Promise<string> => (await pool.query(NAME)).rows[0].name
-    const steps = { before: async (): Promise<unknown> => undefined, handle: (): Promise<unknown> => turn() }
+    const steps = {
+      before: async (): Promise<unknown> => undefined,
+      handle: (_token?: string): Promise<unknown> => turn(),
+    }
     const helper = withoutImports(blockWith('queries.md', 'function cacheUntilSent')).replace(/^.* \/\/ .*/gm, '')
     const server = await FRAMEWORKS[framework]!({
       install: (names) => evaluate(`${helper}${lineFor('queries.md', framework)}\n`, { cached, finished, ...names }),
       before: async () => void (await steps.before()),
-      async handle(body) {
-        await steps.handle()
-        return { name: await readName(), body }
+      async handle(body, token) {
+        const result = await steps.handle(token)
+        return { name: await readName(), body, result }
       },
     })
     const sockets = { opened: 0, closed: 0 }
@@ -98,10 +119,10 @@ export function describeMiddleware(): void {
       server.close()
     })
 
-    function send(path: string, body?: object, via = agent): ClientRequest {
+    function send(path: string, body?: object, options: RequestOptions = {}): ClientRequest {
       const { port } = server.address() as AddressInfo
       const post = body && { method: 'POST', headers: { 'content-type': 'application/json' } }
-      return request({ host: '127.0.0.1', port, path, agent: via, ...post }).end(body && JSON.stringify(body))
+      return request({ host: '127.0.0.1', port, path, agent, ...post, ...options }).end(body && JSON.stringify(body))
     }
     async function answerTo(sent: ClientRequest): Promise<object> {
       const [response] = (await once(sent, 'response')) as [IncomingMessage]
@@ -114,16 +135,30 @@ export function describeMiddleware(): void {
       return outcomeBetween(before, getStats())
     }
     const ask = (path: string, body?: object) => answerTo(send(path, body))
-    const expectHit = (body?: object) => eventually(() => outcomeOf(() => ask(CACHED, body))).toBe('hit')
+    const expectHit = () => eventually(() => outcomeOf(() => ask(CACHED))).toBe('hit')
     await expectHit()
-    return { database, sync, getStats, readName, steps, sockets, send, answerTo, ask, outcomeOf, expectHit }
+    return {
+      database,
+      pool,
+      uncached,
+      sync,
+      getStats,
+      readName,
+      steps,
+      sockets,
+      send,
+      answerTo,
+      ask,
+      outcomeOf,
+      expectHit,
+    }
   }
 
   describe.runIf(HAS_POSTGRES).each(Object.keys(FRAMEWORKS))(`%s on Node ${process.versions.node}`, (framework) => {
-    it('caches its routes, with or without a body, and no other request of their socket', async () => {
+    it('caches GET requests to its routes, and no other request on the same socket', async () => {
       const { database, sync, readName, steps, sockets, ask, outcomeOf, expectHit } = await start(framework)
       for (const body of [undefined, { id: 1 }, LARGE_BODY]) {
-        await expectHit(body)
+        await expectHit()
         expect(await outcomeOf(() => ask(PLAIN, body))).toBe('')
         for (const path of [CACHED, PLAIN]) expect(await ask(path, body)).toEqual({ status: 200, name: 'Lamp', body })
       }
@@ -139,6 +174,39 @@ export function describeMiddleware(): void {
       expect(sockets.opened).toBe(1)
     })
 
+    it("doesn't delete a row that another writer has changed so that it no longer matches", async () => {
+      const { database, pool, sync, steps, send, answerTo, expectHit } = await start(framework)
+      const findDrafts = async () => (await pool.query("select id from products where status = 'draft'")).rows
+      stopClocks()
+      for (const method of WRITE_METHODS) {
+        await database.query("update products set status = 'draft' where id = 3").then(sync)
+        steps.handle = findDrafts
+        await expectHit()
+        await database.query("update products set status = 'live' where id = 3")
+        steps.handle = async () => {
+          for (const { id } of await findDrafts()) await pool.query('delete from products where id = $1', [id])
+        }
+        expect(await answerTo(send(CACHED, undefined, { method }))).toMatchObject({ status: 200 })
+        expect(await database.value('select status from products where id = 3'), method).toBe('live')
+      }
+    })
+
+    it("keeps users' rows separate, and sees a logout immediately if the route checks it in uncached", async () => {
+      const { database, pool, uncached, steps, send, answerTo, outcomeOf } = await start(framework)
+      steps.handle = async (token) => {
+        const { rows } = await uncached<any>(() => pool.query('select favorite from logins where token = $1', [token]))
+        return (await pool.query('select name from products where id = $1', [rows[0]?.favorite])).rows
+      }
+      const visit = (authorization: string) => answerTo(send(CACHED, undefined, { headers: { authorization } }))
+      const visitAll = () => Promise.all(['ada', 'grace', ''].map(visit))
+      const [lamp, desk, nothing] = [{ result: [{ name: 'Lamp' }] }, { result: [{ name: 'Desk' }] }, { result: [] }]
+      stopClocks()
+      await eventually(() => outcomeOf(visitAll)).toMatch(/^hit/)
+      expect(await visitAll()).toMatchObject([lamp, desk, nothing])
+      await database.query("delete from logins where token = 'ada'")
+      expect(await visitAll()).toMatchObject([nothing, desk, nothing])
+    })
+
     it('keeps concurrent requests apart on an exhausted pool', async () => {
       const { getStats, steps, send, answerTo } = await start(framework)
       const agent = new Agent({ keepAlive: true })
@@ -149,8 +217,8 @@ export function describeMiddleware(): void {
       let arrived = 0
       steps.handle = async () => (++arrived === paths.length ? all.open() : all.wait())
       const before = getStats()
-      const answers = await Promise.all(paths.map((path) => answerTo(send(path, { path }, agent))))
-      expect(answers).toEqual(paths.map((path) => ({ status: 200, name: 'Lamp', body: { path } })))
+      const answers = await Promise.all(paths.map((path) => answerTo(send(path, undefined, { agent }))))
+      expect(answers).toEqual(paths.map(() => ({ status: 200, name: 'Lamp' })))
       const { hits, misses, bypasses, reasons } = getStats()
       expect(hits + misses + bypasses - (before.hits + before.misses + before.bypasses)).toBe(paths.length / 2)
       expect(reasons).not.toHaveProperty(['its scope has ended'])

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { type Cache, TTLCache } from '@mtaio/core'
 import { followPostgres, type PostgresOptions, type PostgresTables, postgresSetup } from '@mtaio/core/postgres'
-import { afterAll, beforeAll, expect, onTestFinished } from 'vitest'
+import { afterAll, beforeAll, expect, onTestFinished, vi } from 'vitest'
 import { type PostgresServer, requirePostgres, startPostgres } from '#kit/servers/postgres-server.js'
 
 /** Loads a driver or an ORM. They are installed with the frameworks. */
@@ -88,6 +88,14 @@ export function openPool(url: string, max = 10) {
   pool.on('error', () => {})
   onTestFinished(() => void pool.end())
   return pool
+}
+
+/** Makes pools that have no address connect to this database until the test ends. */
+export function setDefaultDatabase(url: string): void {
+  const { hostname, port, username, pathname } = new URL(url)
+  const env = { PGHOST: hostname, PGPORT: port, PGUSER: username, PGDATABASE: pathname.slice(1) }
+  for (const [variable, value] of Object.entries(env)) vi.stubEnv(variable, value)
+  onTestFinished(() => void vi.unstubAllEnvs())
 }
 
 /** Stores an entry for each name. Returns a function that syncs, tells which of them are gone, and stores those again. */

@@ -9,12 +9,12 @@ import { cacheQueries } from '@mtaio/core/pg'
 import { followPostgres, postgresSetup } from '@mtaio/core/postgres'
 import { withCache } from '@mtaio/decorators'
 import { createCache } from '@mtaio/distributed'
-import { describe, expect, it, onTestFinished, vi } from 'vitest'
+import { describe, expect, it, onTestFinished } from 'vitest'
 import { FaultProxy } from '#kit/faults/fault-proxy.js'
 import { startPostgres } from '#kit/servers/postgres-server.js'
 import { blockWith, evaluate } from '../../repository/docs/printed.js'
 import { KINDS, sharedCaches } from '../adapters/shared-cache.js'
-import { watchUncaughtErrors } from './broken-connections.js'
+import { terminateConnections, watchUncaughtErrors } from './broken-connections.js'
 import {
   BLOG,
   BLOG_TABLES,
@@ -23,8 +23,10 @@ import {
   openDatabase,
   openPool,
   requireFramework,
+  setDefaultDatabase,
   usePostgres,
 } from './database.js'
+import { expectMemoryLimit } from './memory-limit.js'
 
 const { Pool } = requireFramework('pg')
 const postgres = usePostgres()
@@ -140,7 +142,56 @@ async function runRecipe(code: string, names: Record<string, unknown>, cachedFun
   return recipe
 }
 
+function runGuide(url: string, findPosts: (id: number) => Promise<unknown>) {
+  setDefaultDatabase(url)
+  const names = { TTLCache, memoryLimit, withCache, findPosts, findPlans: () => [] }
+  return runRecipe(blockWith('postgres.md', 'followPostgres('), names, 'postsOf')
+}
+
+it.runIf(HAS_POSTGRES)("the guide's cache survives broken connections and has a memory limit", async () => {
+  const uncaught = watchUncaughtErrors()
+  const schema = `${BLOG} create schema billing; create table billing.plans ()`
+  const database = await postgres.open(schema, { ...BLOG_TABLES, 'billing.plans': [] })
+  const findTitle = (id: number) => database.value('select title from posts where author_id = $1', [id])
+  const { cache, findUser: titleOf } = await runGuide(database.url, findTitle)
+  expect([await titleOf(1), await titleOf(2)]).toEqual(['Notes', 'Compilers'])
+  await terminateConnections(database)
+  await database.query("update posts set title = 'Sketch' where author_id = 1")
+  await eventually(() => titleOf(1)).toBe('Sketch')
+  expect(uncaught).toEqual([])
+  await expectMemoryLimit(cache)
+})
+
 describe.runIf(HAS_POSTGRES).each(KINDS)('over %s', (kind) => {
+  it('keeps two databases and the sessions separate with a namespace for each', async () => {
+    const [shared] = await caches.open(kind)
+    const sessions = shared.namespace('sessions', { originals: true })
+    await sessions.set('ada', 'logged in')
+    async function openTenant(tenant: string) {
+      const { url, query } = await postgres.open(`${BLOG} update users set name = '${tenant}'`)
+      const { names } = await ORMS.Drizzle!(url)
+      const cache = shared.namespace(tenant)
+      const { follower, findUser } = await runRecipe(codeBelow('Drizzle'), {
+        ...names,
+        url,
+        cache,
+        tables: BLOG_TABLES,
+      })
+      return { cache, query, follower, name: async () => (await findUser(1))[0].name }
+    }
+    const [north, south] = [await openTenant('north'), await openTenant('south')]
+    expect([await north.name(), await south.name()]).toEqual(['north', 'south'])
+    await north.query("update users set name = 'renamed'")
+    await north.follower.sync()
+    expect(await north.name()).toBe('renamed')
+    await north.cache.clear()
+    expect([await south.name(), south.cache.getStats().loads, await sessions.get('ada')]).toEqual([
+      'south',
+      1,
+      'logged in',
+    ])
+  })
+
   it.each(Object.keys(ORMS))('%s caches a row until a transaction or psql has changed it', async (heading) => {
     const table = heading === 'Prisma' ? 'User' : 'users'
     const tables = { [table]: ['id'] }
@@ -279,13 +330,7 @@ it.runIf(HAS_POSTGRES)(
         const names = { TTLCache, memoryLimit, cacheQueries, pg: requireFramework('pg'), url, findUser }
         return runRecipe(code, names, 'getUser')
       },
-      guide(url) {
-        const env = { PGHOST: '127.0.0.1', PGPORT: new URL(url).port, PGUSER: 'app', PGDATABASE: name }
-        for (const [variable, value] of Object.entries(env)) vi.stubEnv(variable, value)
-        onTestFinished(() => void vi.unstubAllEnvs())
-        const names = { TTLCache, withCache, findPosts: findUser, findPlans: () => [] }
-        return runRecipe(blockWith('postgres.md', 'followPostgres('), names, 'postsOf')
-      },
+      guide: (url) => runGuide(url, findUser),
     }
     for (const [heading, open] of Object.entries(ORMS)) {
       const { names } = await open(loadUrl)
