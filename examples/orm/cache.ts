@@ -6,6 +6,8 @@ import { Product, Seller } from './entities.js'
 export const cache = createCache(process.env.CACHE_URL, {
   namespace: 'shop',
   defaultTtl: '10m',
+  // Visitors can request any ID, and missing products are cached too. On Redis, set `maxmemory` instead.
+  maxBytes: '64mb',
   // A page that is made of cached parts gets their tags.
   inheritTags: true,
   // Outside of this process values are bytes. These come back as instances, with their methods and `toJSON`.

@@ -2,7 +2,7 @@
 import type { AddressInfo } from 'node:net'
 import express, { type NextFunction, type Request, type Response } from 'express'
 import { cache } from './cache.js'
-import { counts, isNew } from './database.js'
+import { counts, database, isNew } from './database.js'
 import { amountOf, BadRequest, integerOf, pricesOf, textOf } from './input.js'
 import * as shop from './shop.js'
 
@@ -84,4 +84,15 @@ if (isNew) await cache.clear()
 const server = app.listen(Number(process.env.PORT ?? 3000), '127.0.0.1', (error) => {
   if (error) throw error
   console.log(`http://127.0.0.1:${(server.address() as AddressInfo).port}`)
+})
+
+// Finish in-flight requests, because exiting between a write and its invalidation leaves a stale entry in a shared cache.
+process.once('SIGTERM', async () => {
+  // Close keep-alive connections after their responses, or they would keep the server running.
+  server.prependListener('request', (_request, response) => response.setHeader('Connection', 'close'))
+  server.keepAliveTimeout = 1
+  setTimeout(() => server.closeAllConnections(), 8000).unref()
+  await new Promise((resolve) => server.close(resolve))
+  await cache.close()
+  await database.destroy()
 })

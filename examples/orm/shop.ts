@@ -25,6 +25,11 @@ function tagsOf(product: Product): string[] {
   return [`product:${product.id}`, `seller:${product.seller.id}`]
 }
 
+/** A cache outage must not fail a write that has committed. The cache retries the invalidation when it recovers. */
+async function invalidate(tag: string): Promise<void> {
+  await cache.deleteByTag(tag).catch(console.error)
+}
+
 export function listProducts(): Promise<Product[]> {
   return cache.getOrSet('products', async ({ setTags }) => {
     const all = await products.find({ relations: { seller: true }, order: { id: 'ASC' } })
@@ -64,7 +69,7 @@ export async function addProduct(
   const seller = await sellers.findOneBy({ id: sellerId })
   if (seller === null) return undefined
   const { id } = await products.save(products.create({ ...fields, seller }))
-  await cache.deleteByTag(CATALOG)
+  await invalidate(CATALOG)
   return id
 }
 
@@ -77,19 +82,19 @@ export async function setPrice(
   manager: EntityManager = database.manager,
 ): Promise<boolean> {
   const { affected } = await manager.update(Product, id, { price })
-  await cache.deleteByTag(`product:${id}`)
+  await invalidate(`product:${id}`)
   return affected === 1
 }
 
 export async function removeProduct(id: number): Promise<boolean> {
   const { affected } = await products.delete(id)
-  await cache.deleteByTag(`product:${id}`)
+  await invalidate(`product:${id}`)
   return affected === 1
 }
 
 export async function renameSeller(id: number, name: string): Promise<boolean> {
   const { affected } = await sellers.update(id, { name })
-  await cache.deleteByTag(`seller:${id}`)
+  await invalidate(`seller:${id}`)
   return affected === 1
 }
 
