@@ -139,7 +139,9 @@ describe.each(VERSIONS)('Nitro $version', ({ version, name, install, imports, co
       expect(await read()).toBe('tuesday 1')
       await redis.stop()
       // This process renders the page for the first time, because the previous response was a hit.
-      expect([await read(), await read()]).toEqual(['tuesday 1', 'tuesday 2'])
+      expect(await read()).toBe('tuesday 1')
+      // The release candidate reuses a result while it's still trying to store it.
+      await expect.poll(() => read(), { timeout: 60_000 }).toBe('tuesday 2')
     },
   )
 })
