@@ -1,6 +1,6 @@
 /** Programs that cause more callbacks than one turn of the event loop runs. */
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import { runWithCore } from '../../test-support/core-process.js'
+import { runWithCore, runWithCoreFor } from '../../test-support/core-process.js'
 import { TTLCache } from '../index.js'
 
 /** Expects a program to exit without warnings, and with this value in its `calls` variable. */
@@ -76,6 +76,36 @@ describe('the backlog stays bounded', () => {
     ),
   )
 })
+
+it.each([
+  ["deleteByTag('all')", 195_000, 'immediately'],
+  ['clear()', 150_000, 'after an await'],
+])(
+  '%s removes %i entries in a 224 MB heap if onEvicted deletes their children %s',
+  { timeout: 130_000 },
+  async (removal, count, when) => {
+    const program = `
+    let calls = 0
+    const cache = new TTLCache({
+      evictionReasons: ['deleted', 'cleared'],
+      async onEvicted(key, value) {
+        ${when === 'immediately' ? '' : 'await null'}
+        if (value.child) await cache.delete(value.child)
+        calls++
+      },
+    })
+    const parents = cache.namespace('parents')
+    for (let i = 0; i < ${count}; i++) {
+      parents.sync.set('k' + i, { child: 'child' + i }, { tags: ['all'] })
+      cache.sync.set('child' + i, i)
+    }
+    await parents.${removal}
+    await cache.flush()
+    console.log(calls)`
+    const outcome = await runWithCoreFor(120_000, program, '--max-old-space-size=224')
+    expect(outcome).toEqual({ code: 0, stdout: `${2 * count}\n`, stderr: '' })
+  },
+)
 
 it('thousands of loaders can await flush() while thousands of write-backs are in flight', () =>
   expectCalls(
