@@ -50,8 +50,8 @@ export interface Library {
   memoize?(fn: Memoized): Awaitable<Memoized>
   /** Two functions cached in one cache, where a cache can take several. */
   memoizeBoth?(one: Memoized, other: Memoized): Awaitable<readonly [Memoized, Memoized]>
-  /** A cache over a store whose every call rejects from when `fail` is called. */
-  failing?(): Awaitable<{ readonly cache: Subject; fail(): Awaitable<unknown> }>
+  /** A cache on the Redis server at `url`, through the library's usual driver. */
+  onRedis?(url: URL): Subject
   /** A cache with a listener to an event of each `set`. */
   listening?(listener: () => void): Awaitable<Subject>
 }

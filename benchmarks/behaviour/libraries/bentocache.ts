@@ -1,9 +1,7 @@
 import { BentoCache, bentostore } from 'bentocache'
 import { memoryDriver } from 'bentocache/drivers/memory'
+import { redisDriver } from 'bentocache/drivers/redis'
 import type { Library, Subject } from '../library.js'
-import { BrokenMap } from './broken-map.js'
-
-const quiet = { trace() {}, debug() {}, info() {}, warn() {}, error() {}, fatal() {}, child: () => quiet }
 
 export const libraries: Library[] = [
   {
@@ -11,29 +9,19 @@ export const libraries: Library[] = [
     packages: ['bentocache'],
     unit: 'ms',
     ttl: 'set',
-    note: 'memory layer; for a store that fails, a second layer below it',
+    note: 'memory layer; for outages, a Redis layer below it',
     open({ max, ttl }) {
       const memory = bentostore().useL1Layer(memoryDriver(max === undefined ? {} : { maxItems: max }))
       return subjectOf(
         new BentoCache({ default: 'memory', stores: { memory }, ...(ttl !== undefined && { ttl }) }) as never,
       )
     },
-    failing() {
-      const map = new BrokenMap()
-      const driver = Object.assign(map, {
-        type: 'l2',
-        namespace: () => driver,
-        pull: async () => undefined,
-        deleteMany: async () => true,
-        disconnect: async () => {},
-        prune: async () => {},
-      })
+    onRedis({ hostname, port }) {
       // Only with a memory layer does BentoCache suppress the errors of the second layer by default.
       const store = bentostore()
         .useL1Layer(memoryDriver())
-        .useL2Layer({ options: {}, factory: () => driver } as never)
-      const cache = new BentoCache({ default: 'store', stores: { store }, logger: quiet as never })
-      return { cache: subjectOf(cache as never), fail: () => (map.fails = true) }
+        .useL2Layer(redisDriver({ connection: { host: hostname, port: Number(port) } }))
+      return subjectOf(new BentoCache({ default: 'store', stores: { store } }) as never)
     },
     listening(listener) {
       const memory = bentostore().useL1Layer(memoryDriver())

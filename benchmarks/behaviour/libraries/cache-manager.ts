@@ -1,7 +1,7 @@
+import KeyvRedis from '@keyv/redis'
 import { type Cache, createCache } from 'cache-manager'
 import { Keyv } from 'keyv'
 import type { Library, Subject } from '../library.js'
-import { BrokenMap } from './broken-map.js'
 
 export const libraries: Library[] = [
   {
@@ -11,11 +11,7 @@ export const libraries: Library[] = [
     ttl: 'set',
     note: 'over Keyv over its Map, which is its default',
     open: ({ ttl }) => subjectOf(createCache(ttl === undefined ? {} : { ttl })),
-    failing() {
-      const store = new BrokenMap()
-      const cache = createCache({ stores: [new Keyv({ store: store as never })] })
-      return { cache: subjectOf(cache), fail: () => (store.fails = true) }
-    },
+    onRedis: (url) => subjectOf(createCache({ stores: [new Keyv(new KeyvRedis(url.href))] })),
     listening(listener) {
       const cache = createCache()
       cache.on('set', listener)

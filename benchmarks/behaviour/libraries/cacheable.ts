@@ -1,7 +1,6 @@
+import KeyvRedis from '@keyv/redis'
 import { Cacheable } from 'cacheable'
-import { Keyv } from 'keyv'
 import type { Library, Memoized, Subject } from '../library.js'
-import { BrokenMap } from './broken-map.js'
 
 export const libraries: Library[] = [
   {
@@ -18,11 +17,7 @@ export const libraries: Library[] = [
         cache.wrap(async (...args: unknown[]) => other(...args), {}) as Memoized,
       ]
     },
-    failing() {
-      const store = new BrokenMap()
-      const cache = new Cacheable({ secondary: new Keyv({ store: store as never }) })
-      return { cache: subjectOf(cache), fail: () => (store.fails = true) }
-    },
+    onRedis: (url) => subjectOf(new Cacheable({ secondary: new KeyvRedis(url.href) })),
     listening(listener) {
       const cache = new Cacheable()
       cache.onHook('AFTER_SET', listener)

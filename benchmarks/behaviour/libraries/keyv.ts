@@ -1,6 +1,6 @@
+import KeyvRedis from '@keyv/redis'
 import { Keyv } from 'keyv'
 import type { Library, Subject } from '../library.js'
-import { BrokenMap } from './broken-map.js'
 
 export const libraries: Library[] = [
   {
@@ -9,10 +9,7 @@ export const libraries: Library[] = [
     unit: 'ms',
     ttl: 'set',
     open: ({ ttl }) => subjectOf(new Keyv<unknown>(ttl === undefined ? {} : { ttl })),
-    failing() {
-      const store = new BrokenMap()
-      return { cache: subjectOf(new Keyv<unknown>({ store: store as never })), fail: () => (store.fails = true) }
-    },
+    onRedis: (url) => subjectOf(new Keyv<unknown>(new KeyvRedis(url.href))),
   },
 ]
 

@@ -1,5 +1,5 @@
 /** Ours: the local cache, the decorator over one, and the distributed cache over a single embedded node. */
-import { TTLCache } from '@mtaio/core'
+import { type Cache, TTLCache } from '@mtaio/core'
 import { withCache } from '@mtaio/decorators'
 import { CacheNode, DistributedCache } from '@mtaio/distributed'
 import type { FakeTime } from '../fake-time.js'
@@ -26,30 +26,14 @@ const decorated: Library = {
   packages: ['@mtaio/decorators'],
   unit: 's',
   ttl: 'cache',
-  open(wishes, time) {
-    const cache = localCache(wishes, time)
-    const loads = new Map<string, () => unknown>()
-    const cached = withCache(cache, { namespace: 'load' })(async (key: string) => loads.get(key)!())
-    return {
-      getOrSet(key, load) {
-        loads.set(key, load)
-        return cached(key)
-      },
-      delete: (key) => cached.invalidate(key),
-      clear: () => cache.clear(),
-    }
-  },
+  open: (wishes, time) => memoizedSubjectOf(localCache(wishes, time)),
   memoize: (fn) => withCache(new TTLCache<unknown>(), { namespace: 'fn' })(async (...args) => fn(...args)) as Memoized,
   memoizeBoth(one, other) {
     const cache = new TTLCache<unknown>()
     const both = [one, other].map((fn) => withCache(cache)(async (...args: unknown[]) => fn(...args)) as Memoized)
     return [both[0]!, both[1]!]
   },
-  async failing() {
-    const { cache, node } = await cluster({})
-    const cached = withCache(cache, { namespace: 'load' })(async (_key: string) => 'loaded')
-    return { cache: { getOrSet: (key) => cached(key) }, fail: () => node.stop() }
-  },
+  onRedis: (url) => memoizedSubjectOf(new DistributedCache({ nodes: url.href })),
 }
 
 const distributed: Library = {
@@ -57,15 +41,12 @@ const distributed: Library = {
   packages: ['@mtaio/distributed'],
   unit: 's',
   ttl: 'set',
-  note: 'over one embedded CacheNode',
+  note: 'over one embedded CacheNode; for outages, over Redis',
   async open(wishes, time) {
     const { cache, node } = await cluster(wishes, time)
     return { ...subjectOf(cache), close: () => cache.stop().then(() => node.stop()) }
   },
-  async failing() {
-    const { cache, node } = await cluster({})
-    return { cache: subjectOf(cache), fail: () => node.stop() }
-  },
+  onRedis: (url) => subjectOf(new DistributedCache({ nodes: url.href })),
   async listening(listener) {
     const { cache } = await cluster({})
     cache.on('set', listener)
@@ -108,5 +89,18 @@ function subjectOf(cache: TTLCache<unknown> | DistributedCache<unknown>): Subjec
     ...(cache instanceof TTLCache && { size: () => cache.getStats().items }),
     keys: () => cache.keys(),
     getOrSet: (key, load) => cache.getOrSet(key, async () => load()),
+  }
+}
+
+function memoizedSubjectOf(cache: Cache<unknown>): Subject {
+  const loads = new Map<string, () => unknown>()
+  const cached = withCache(cache, { namespace: 'load' })(async (key: string) => loads.get(key)!())
+  return {
+    getOrSet(key, load) {
+      loads.set(key, load)
+      return cached(key)
+    },
+    delete: (key) => cached.invalidate(key),
+    clear: () => cache.clear(),
   }
 }

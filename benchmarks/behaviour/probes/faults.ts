@@ -1,55 +1,68 @@
-/** Stores that fail, and timers that outlive the work. */
-import type { Subject } from '../library.js'
-import { inUnit, type Outcome, outcomeOf, type Probe, put, threw } from '../probe.js'
+/** Redis outages, and timers that outlive the work. */
+import type { Library, Subject } from '../library.js'
+import { inUnit, type Outcome, outcomeOf, type Probe, put, sleep, threw } from '../probe.js'
 
 const FIRST = 'stored'
+const LOADED = 'loaded'
+/** Some clients queue commands until the server is back, so their calls never settle. */
+const LIMIT_S = 5
+/** Lets clients see the connection close. Otherwise, the result depends on whether the call or the close comes first. */
+const NOTICE_MS = 200
 
 function reported(outcome: Outcome): string {
   if (threw(outcome)) return 'throws'
   if (outcome.value === undefined) return 'undefined'
   if (outcome.value === FIRST) return 'value from memory'
+  if (outcome.value === LOADED) return 'value loaded'
   return outcome.value === false ? 'false' : 'no error'
 }
 
-/** Reads and writes through a store that is down. */
-async function storeFails(
-  call: (subject: Subject) => (() => unknown) | undefined,
-  library: Parameters<Probe['run']>[0],
-) {
-  const broken = await library.failing?.()
-  if (!broken) return undefined
-  await put(broken.cache, 'k', FIRST)
-  await broken.fail()
-  const asked = call(broken.cache)
-  return asked && reported(await outcomeOf(asked))
+/** Stores an entry on a new Redis server, stops the server, and reports how the next call ends. */
+async function duringOutage(
+  library: Library,
+  callOf: (subject: Subject) => (() => unknown) | undefined,
+): Promise<string | undefined> {
+  if (!library.onRedis) return undefined
+  // This module is slow to load, and the other probes don't need it.
+  const { command, startRedisServer, until } = await import('../../test-support.js')
+  const server = await startRedisServer()
+  const subject = library.onRedis(new URL(`redis://127.0.0.1:${server.port}`))
+  const call = callOf(subject)
+  try {
+    if (!call) return undefined
+    // A library that never connected would hide that behind its memory layer or its loader.
+    await until(async () => {
+      await put(subject, 'k', FIRST)
+      return Number(await command(server, 'DBSIZE')) > 0
+    })
+  } finally {
+    await server.stop()
+  }
+  await sleep(NOTICE_MS)
+  return Promise.race([outcomeOf(call).then(reported), sleep(LIMIT_S * 1000, `waits over ${LIMIT_S} s`)])
 }
 
 export const probes: Probe[] = [
   {
     id: 'store-fails-get',
-    title: 'get while the store is down',
-    run: (library) => storeFails((cache) => cache.get && (() => cache.get!('k')), library),
+    title: 'get while the server is down',
+    run: (library) => duringOutage(library, (cache) => cache.get && (() => cache.get!('k'))),
   },
   {
     id: 'store-fails-get-other',
-    title: 'get of a key that this process has not seen, while the store is down',
-    run: (library) => storeFails((cache) => cache.get && (() => cache.get!('other')), library),
+    title: 'get of a key that this process has not seen, while the server is down',
+    run: (library) => duringOutage(library, (cache) => cache.get && (() => cache.get!('other'))),
   },
   {
     id: 'store-fails-set',
-    title: 'set while the store is down',
-    run: (library) => storeFails((cache) => cache.set && (() => cache.set!('k', 'v')), library),
+    title: 'set while the server is down',
+    run: (library) => duringOutage(library, (cache) => cache.set && (() => cache.set!('k', 'v'))),
   },
   {
     id: 'store-fails-load',
-    title: 'loading while the store is down',
-    async run(library) {
-      const broken = await library.failing?.()
-      if (!broken?.cache.getOrSet) return undefined
-      await broken.fail()
-      const outcome = await outcomeOf(() => broken.cache.getOrSet!('k', () => 'loaded'))
-      return threw(outcome) ? 'throws' : outcome.value === 'loaded' ? 'value loaded' : String(outcome.value)
-    },
+    title: 'loading while the server is down',
+    run: (library) =>
+      duringOutage(library, (cache) => cache.getOrSet && (() => cache.getOrSet!('other', () => LOADED))),
   },
   {
     id: 'process-ends',
