@@ -1,6 +1,6 @@
 /** Every call that a history can make, and how a client makes several of them without awaiting any. */
 import type { StandardSchema } from '@mtaio/core'
-import type { SharedCache } from '../../../packages/distributed/src/front/types.js'
+import type { SharedCache } from '../../../packages/distributed/src/shared-cache/types.js'
 import { optionsOf, type RecordedClient } from '../recording/recorded-client.js'
 import { databaseTransaction } from './database-transaction.js'
 import { LOADING_OPERATIONS, signalOf } from './loading-operations.js'

@@ -5,8 +5,8 @@
  */
 import { CacheError } from '@mtaio/exceptions'
 import { INVALIDATION_TTL } from '../../../packages/distributed/src/redis/format/marker.js'
+import { MAX_LEAD } from '../../../packages/distributed/src/redis/per-server/clock/cluster-clock.js'
 import { Placement } from '../../../packages/distributed/src/redis/replicas/placement.js'
-import { MAX_LEAD } from '../../../packages/distributed/src/redis/server/clock/cluster-clock.js'
 import { MAX_STALENESS } from '../../../packages/distributed/src/store/cache-store.js'
 import { COUNTER, KEYS } from '../calls/keys.js'
 import type { Member } from '../deployments/deployment.js'

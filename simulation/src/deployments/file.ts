@@ -3,8 +3,11 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Cache } from '@mtaio/core'
-import { Front, rootOf } from '../../../packages/distributed/src/front/front.js'
-import { MAX_BACKLOG } from '../../../packages/distributed/src/sqlite/entries/backlog.js'
+import {
+  createRootDependencies,
+  SharedCacheImpl,
+} from '../../../packages/distributed/src/shared-cache/shared-cache-impl.js'
+import { MAX_RETRY_QUEUE_SIZE } from '../../../packages/distributed/src/sqlite/entries/retry-queue.js'
 import { type Connection, loadDriver } from '../../../packages/distributed/src/sqlite/file/driver.js'
 import { checkSqliteOptions, type SqliteCacheOptions } from '../../../packages/distributed/src/sqlite/options.js'
 import { SqliteStore } from '../../../packages/distributed/src/sqlite/sqlite-store.js'
@@ -51,7 +54,9 @@ export class SharedFile implements Deployment {
       },
       onError: () => undefined,
     })
-    const cache = new Front(rootOf({ kind: 'SqliteCache', store, options, random: () => random.next() }))
+    const cache = new SharedCacheImpl(
+      createRootDependencies({ kind: 'SqliteCache', store, options, random: () => random.next() }),
+    )
     cache.on('error', () => undefined)
     return { name, process, cache: cache as unknown as Cache }
   }
@@ -89,7 +94,7 @@ export class SharedFile implements Deployment {
   }
 }
 
-const FLOOD = Array.from({ length: MAX_BACKLOG + 1 }, (_, number) => `other ${number}`)
+const FLOOD = Array.from({ length: MAX_RETRY_QUEUE_SIZE + 1 }, (_, number) => `other ${number}`)
 
 function flood({ cache }: Member, names: readonly string[]): void {
   const flooded = names.reduce((outer, name) => outer.namespace(name), cache)

@@ -6,10 +6,10 @@
  * ones. `refusals.deep.test.ts` compares the result with a real server.
  */
 import type { NodeEngine } from '../../../packages/distributed/src/embedded/engine.js'
-import { type ParsedStep, PlanRun } from '../../../packages/distributed/src/embedded/plan-run.js'
 import type { RequestReader } from '../../../packages/distributed/src/embedded/protocol.js'
+import { type ParsedOperation, ScriptRun } from '../../../packages/distributed/src/embedded/script-run.js'
 import { isTombstone } from '../../../packages/distributed/src/redis/format/envelope.js'
-import { Action, Answer, Flag } from '../../../packages/distributed/src/redis/format/plan.js'
+import { Flag, Opcode, ScriptStatus } from '../../../packages/distributed/src/redis/format/script-arguments.js'
 import { APPLY, INCREMENT } from '../../../packages/distributed/src/redis/format/scripts.js'
 import { type Command, type Reply, ReplyError } from '../../../packages/distributed/src/redis/transport/reply.js'
 import type { DirectNode } from './direct-node.js'
@@ -34,7 +34,7 @@ export function executeRefusing(node: DirectNode, command: Command, refusal: Ref
   if (name === 'SET' || (refusal === 'MISCONF' && FREEING.has(name))) return new ReplyError(MESSAGES[refusal])
   const { engine } = node
   const { write, signal } = engine
-  const { delete: remove, claim } = PlanRun.prototype
+  const { delete: remove, claim } = ScriptRun.prototype
   const run = new RefusingRun(engine, command, refusal)
   engine.write = (request, part, value, expiresAt) =>
     !run.admits(request, part, value) || write.call(engine, request, part, value, expiresAt)
@@ -42,11 +42,11 @@ export function executeRefusing(node: DirectNode, command: Command, refusal: Ref
     run.force()
     signal.call(engine, request, part)
   }
-  PlanRun.prototype.delete = function (part) {
+  ScriptRun.prototype.delete = function (part) {
     run.free()
     remove.call(this, part)
   }
-  PlanRun.prototype.claim = function (...args) {
+  ScriptRun.prototype.claim = function (...args) {
     if (!run.isPostponing) claim.apply(this, args)
   }
   try {
@@ -57,7 +57,7 @@ export function executeRefusing(node: DirectNode, command: Command, refusal: Ref
     return new ReplyError(MESSAGES[refusal])
   } finally {
     Object.assign(engine, { write, signal })
-    Object.assign(PlanRun.prototype, { delete: remove, claim })
+    Object.assign(ScriptRun.prototype, { delete: remove, claim })
   }
 }
 
@@ -68,7 +68,7 @@ class RefusingRun {
   #hasWritten = false
   /** Whether the script has noticed that the server is full. */
   #knowsIsFull = false
-  #plan: PlanRun | undefined
+  #plan: ScriptRun | undefined
   /** The steps that the client is to send again, by their places. */
   readonly #postponed = new Set<number>()
 
@@ -108,19 +108,19 @@ class RefusingRun {
     if (this.#postponed.size === 0) return reply
     const answers = Array.isArray(reply)
       ? reply
-      : [...this.#plan!.steps.map(() => Answer.done), ...this.#markersOn(node)]
-    return answers.map((answer, place) => (this.#postponed.has(place) ? Answer.full : answer))
+      : [...this.#plan!.steps.map(() => ScriptStatus.done), ...this.#markersOn(node)]
+    return answers.map((answer, place) => (this.#postponed.has(place) ? ScriptStatus.full : answer))
   }
 
   #admitsInPlan(request: RequestReader, part: number, value: Uint8Array): boolean {
-    this.#plan ??= new PlanRun(request, Number(this.command[2]), this.engine)
+    this.#plan ??= new ScriptRun(request, Number(this.command[2]), this.engine)
     const { steps, isAtomic } = this.#plan
     const step = steps.find(({ key }) => key === part)
     if (step === undefined) {
       // A marker. The steps that maintain one delete their own key first.
-      if (steps.some(({ action }) => action > Action.logPrefix)) this.free()
-    } else if (step.action === Action.patch) this.free()
-    else if (step.action === Action.logPrefix || (isTombstone(value) && (step.flags & Flag.KEEPS_OLDER) === 0))
+      if (steps.some(({ action }) => action > Opcode.logPrefix)) this.free()
+    } else if (step.action === Opcode.patch) this.free()
+    else if (step.action === Opcode.logPrefix || (isTombstone(value) && (step.flags & Flag.KEEPS_OLDER) === 0))
       this.force()
     else if (this.#knowsIsFull && !isAtomic) {
       this.#postponed.add(steps.indexOf(step))
@@ -136,7 +136,7 @@ class RefusingRun {
    * A single value takes the place of the older one if it is no longer. Otherwise it deletes that one, unless it has `KEEPS_OLDER` or its
    * plan is atomic.
    */
-  #makeRoom(request: RequestReader, { key, flags }: ParsedStep, value: Uint8Array): void {
+  #makeRoom(request: RequestReader, { key, flags }: ParsedOperation, value: Uint8Array): void {
     const { store } = this.engine
     const slot = this.engine.find(request, key)
     if (slot < 0) return

@@ -5,7 +5,7 @@ import { fillUpstash, PASSING_REFUSALS, startStandIn } from '#kit/servers/hosted
 import { requireRedis, startRedisServer } from '#kit/servers/redis-server.js'
 import { command, until } from '#kit/servers/redis-topologies.js'
 import type { DistributedCache } from '../../../packages/distributed/src/index.js'
-import { MAX_MISSED_WRITES } from '../../../packages/distributed/src/redis/server/health/missed-writes.js'
+import { MAX_MISSED_WRITES } from '../../../packages/distributed/src/redis/per-server/health/retry-queue.js'
 
 type Cache = DistributedCache<unknown>
 

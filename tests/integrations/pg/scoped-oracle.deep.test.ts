@@ -11,7 +11,7 @@ import { postgresSetup } from '@mtaio/core/postgres'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { FaultProxy } from '#kit/faults/fault-proxy.js'
 import { cases } from '#kit/random-cases.js'
-import { SIGHT } from '../../../packages/core/src/interop/sighting.js'
+import { READ_RENEWABLE } from '../../../packages/core/src/interop/renewable-read.js'
 import { seededRandom } from '../../../packages/policies/src/testing/seeded-random.js'
 import { KINDS, sharedCaches } from '../adapters/shared-cache.js'
 import { type Database, HAS_POSTGRES, usePostgres } from '../postgres/database.js'
@@ -246,9 +246,9 @@ function timeCursorWrites(cache: Cache, history: History): void {
   const namespace = cache.namespace.bind(cache)
   cache.namespace = (name: string) => {
     const cursors: any = namespace(name)
-    const [set, sight] = [cursors.set.bind(cursors), cursors[SIGHT].bind(cursors)]
+    const [set, sight] = [cursors.set.bind(cursors), cursors[READ_RENEWABLE].bind(cursors)]
     cursors.set = (...args: unknown[]) => history.writeCursor(() => set(...args))
-    cursors[SIGHT] = async (...args: unknown[]) => {
+    cursors[READ_RENEWABLE] = async (...args: unknown[]) => {
       const sighting = await sight(...args)
       const touch = sighting?.touch.bind(sighting)
       return sighting && Object.assign(sighting, { touch: (ttl: number) => history.writeCursor(() => touch(ttl)) })

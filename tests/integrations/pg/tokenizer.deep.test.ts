@@ -12,8 +12,8 @@ import {
   requirePostgresMajor,
   startPostgres,
 } from '#kit/servers/postgres-server.js'
-import { type Statement, statementOf } from '../../../packages/core/src/queries/shape.js'
-import { verdictsOn } from '../../../packages/core/src/queries/verdict.js'
+import { decideCacheability } from '../../../packages/core/src/query-cache/cacheability.js'
+import { type Statement, statementOf } from '../../../packages/core/src/query-cache/shape.js'
 import { seededRandom } from '../../../packages/policies/src/testing/seeded-random.js'
 import { HAS_POSTGRES } from '../postgres/database.js'
 import { pg } from './cached-pool.js'
@@ -71,7 +71,7 @@ describe.each(SERVERS)(`on $name, with seed ${SEED}`, ({ isInstalled, programs }
     /** Returns `undefined` for a text that PostgreSQL rejects. The line break ends a comment. */
     async function verdictOf(text: string): Promise<string | undefined> {
       const { rows } = await client.query("select mtaio.reads($1, '{pg_catalog,public}') as answer", [`${text}\n`])
-      return 'failure' in rows[0].answer ? undefined : JSON.stringify(verdictsOn(rows[0].answer, tagsByOid)(''))
+      return 'failure' in rows[0].answer ? undefined : JSON.stringify(decideCacheability(rows[0].answer, tagsByOid)(''))
     }
 
     async function answerOf(text: string, values: unknown[]): Promise<string> {

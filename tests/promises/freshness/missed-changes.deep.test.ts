@@ -14,9 +14,9 @@ import {
 } from '#kit/servers/redis-server.js'
 import { command, until } from '#kit/servers/redis-topologies.js'
 import type { DistributedCache, DistributedCacheOptions } from '../../../packages/distributed/src/index.js'
-import { isReceipt, noteKeysOf, notesIn } from '../../../packages/distributed/src/redis/format/note.js'
-import { contentOf } from '../../../packages/distributed/src/redis/server/documents/documents.js'
-import { MAX_MISSED_WRITES } from '../../../packages/distributed/src/redis/server/health/missed-writes.js'
+import { isResolvedNote, noteKeysOf, notesIn } from '../../../packages/distributed/src/redis/format/note.js'
+import { contentOf } from '../../../packages/distributed/src/redis/per-server/documents/documents.js'
+import { MAX_MISSED_WRITES } from '../../../packages/distributed/src/redis/per-server/health/retry-queue.js'
 import { textOf } from '../../../packages/distributed/src/redis/transport/reply.js'
 import { oldBuild } from '../../releases/old-build.js'
 
@@ -362,7 +362,7 @@ describe.runIf(requireRedis())('under clients that keep running', () => {
       await writer.set('a', 1)
       const documents = (await command(servers[1]!, 'MGET', ...noteKeysOf('mtaio'))) as Uint8Array[]
       const notes = documents.flatMap((document) => notesIn(contentOf(document)))
-      for (const note of notes) if (!isReceipt(note)) beginnings.add(note.since)
+      for (const note of notes) if (!isResolvedNote(note)) beginnings.add(note.since)
       return beginnings.size >= 3
     })
   })

@@ -14,7 +14,7 @@ import { requireRedis, startRedisServer } from '#kit/servers/redis-server.js'
 import { command, startRedisCluster } from '#kit/servers/redis-topologies.js'
 import { ReferenceCache } from '../../../packages/core/test-support/reference-cache.js'
 import type { DistributedCacheOptions } from '../../../packages/distributed/src/redis/cache/options.js'
-import { UNCERTAINTY } from '../../../packages/distributed/src/redis/server/fence.js'
+import { UNCERTAINTY } from '../../../packages/distributed/src/redis/per-server/fence.js'
 import { seededRandom } from '../../../packages/policies/src/testing/seeded-random.js'
 
 const PATHS = [[], ['n'], ['n', 'm'], ['other']]

@@ -5,7 +5,7 @@ import { numbered } from '#kit/clients/cache-files.js'
 import { openCache } from '#kit/clients/open-cache.js'
 import { FaultProxy } from '#kit/faults/fault-proxy.js'
 import { startNodes } from '#kit/servers/started-nodes.js'
-import { WINDOW_SIZE } from '../../../packages/distributed/src/front/batch.js'
+import { WINDOW_SIZE } from '../../../packages/distributed/src/shared-cache/batch.js'
 
 /** Returns a connected client with some latency, and another client of the same server. */
 async function connect(options: Omit<DistributedCacheOptions, 'nodes'> = {}) {

@@ -143,10 +143,10 @@ describe('each rule can fail', () => {
       ],
     ]),
     ...[
-      ['front', 'redis/format'],
-      ['codec', 'front'],
+      ['shared-cache', 'redis/format'],
+      ['codec', 'shared-cache'],
       ['store', 'codec'],
-      ['redis/server', 'redis/replicas'],
+      ['redis/per-server', 'redis/replicas'],
       ['redis/replicas', 'redis/legacy'],
       ['redis/store', 'embedded'],
       ['cli', 'deprecated'],
@@ -166,14 +166,14 @@ describe('each rule can fail', () => {
     [
       'a front that opens sockets',
       rules.seam,
-      { 'packages/distributed/src/front/a.ts': `import { connect } from 'node:tls'` },
+      { 'packages/distributed/src/shared-cache/a.ts': `import { connect } from 'node:tls'` },
       /opens no sockets/,
     ],
     [
       'a server that imports a topology',
       rules.topology,
       {
-        'packages/distributed/src/redis/server/a.ts': `import 'packages/distributed/src/redis/transport/topology/cluster.ts'`,
+        'packages/distributed/src/redis/per-server/a.ts': `import 'packages/distributed/src/redis/transport/topology/cluster.ts'`,
       },
       /only the transport knows topologies/,
     ],
@@ -185,27 +185,27 @@ describe('each rule can fail', () => {
       `a store with ${code}`,
       rules.topology,
       { 'packages/distributed/src/redis/store/a.ts': code },
-      /only the layout asks transport\./,
+      /only the slot strategy asks transport\./,
     ]),
     [
       'a store that asks which layout it has',
       rules.topology,
       { 'packages/distributed/src/redis/store/a.ts': "replicas.layout.kind === 'slotted'" },
-      /only the layout asks layout\.kind/,
+      /only the slot strategy asks layout\.kind/,
     ],
     [
       'a store that imports one of the layouts',
       rules.topology,
       {
-        'packages/distributed/src/redis/store/a.ts': `import 'packages/distributed/src/redis/layouts/slotted-layout.ts'`,
+        'packages/distributed/src/redis/store/a.ts': `import 'packages/distributed/src/redis/slot-strategies/slotted-strategy.ts'`,
       },
-      /stay behind Layout/,
+      /stay behind SlotStrategy/,
     ],
     [
       'a front that knows of slots',
       rules.topology,
-      { 'packages/distributed/src/front/a.ts': 'store.set.layout.isSlotted' },
-      /only the layout asks layout\.isSlotted/,
+      { 'packages/distributed/src/shared-cache/a.ts': 'store.set.layout.isSlotted' },
+      /only the slot strategy asks layout\.isSlotted/,
     ],
     ...['set.formats.state', 'const { generation } = set.formats', 'format.hasFormat1'].map(
       (code): (typeof cases)[number] => [
@@ -227,7 +227,7 @@ describe('each rule can fail', () => {
       'a server that chooses the real network',
       rules.nevers,
       {
-        'packages/distributed/src/redis/server/a.ts': `import 'packages/distributed/src/redis/transport/resp-transport.ts'`,
+        'packages/distributed/src/redis/per-server/a.ts': `import 'packages/distributed/src/redis/transport/resp-transport.ts'`,
       },
       /chosen in transport\/connect only/,
     ],
@@ -332,9 +332,10 @@ describe('each rule can fail', () => {
       'packages/core/src/ttl-cache.ts': `import 'packages/core/src/store/slots.ts'\nimport 'packages/core/src/time/clock.ts'`,
       'packages/core/src/testing/index.ts': `import 'packages/core/src/ttl-cache.ts'`,
       'packages/distributed/src/redis/format/version.ts': 'export const x = Math.floor(1.5)',
-      'packages/distributed/src/front/front.ts': `import 'packages/distributed/src/store/cache-store.ts'`,
+      'packages/distributed/src/shared-cache/shared-cache-impl.ts': `import 'packages/distributed/src/store/cache-store.ts'`,
       'packages/distributed/src/store/cache-store.ts': `import type { Clock } from 'packages/core/src/time/clock.ts'`,
-      'packages/distributed/src/redis/layouts/choose-layout.ts': 'export const is = () => this.transport.isSlotted',
+      'packages/distributed/src/redis/slot-strategies/choose-strategy.ts':
+        'export const is = () => this.transport.isSlotted',
       'packages/distributed/src/redis/store/reads.ts': 'export const is = (replicas) => replicas.layout.groupsOf([])',
       'packages/distributed/src/redis/transport/resp-transport.ts': `import 'node:net'`,
       'packages/distributed/src/redis/transport/connect.ts': `import 'packages/distributed/src/redis/transport/resp-transport.ts'`,

@@ -36,12 +36,12 @@ const LAYERS = [
   'redis/cache',
   'redis/store',
   'redis/legacy',
-  'redis/layouts',
+  'redis/slot-strategies',
   'redis/replicas',
-  'redis/server',
+  'redis/per-server',
   'redis/transport',
   'redis/format',
-  'front',
+  'shared-cache',
   'codec',
   'store',
   'builtins',
@@ -52,13 +52,13 @@ const ENTRIES = ['index', 'edge', 'testing', 'deprecated']
 /** The parts of distributed that are functions of their arguments. */
 const PURE = ['store/', 'redis/format/', 'redis/replicas/placement.ts']
 /** The layers that work over any store. */
-const FRONT = ['front', 'codec', 'store']
+const STORE_INDEPENDENT = ['shared-cache', 'codec', 'store']
 const SOCKETS = /^(node:)?(net|tls|dgram|dns|http|https|http2)(\/|$)|^(ioredis|iovalkey|redis)$/
 /** The transport, and the tools that show servers to operators. */
 const KNOW_TOPOLOGIES = ['redis/transport', 'cli']
 /** Above the transport: the one file that asks whether there are hash slots, and the one that asks for the slot of a key. */
-const CHOOSES_LAYOUT = `${DISTRIBUTED}redis/layouts/choose-layout.ts`
-const KNOWS_SLOTS = `${DISTRIBUTED}redis/layouts/slots.ts`
+const CHOOSES_STRATEGY = `${DISTRIBUTED}redis/slot-strategies/choose-strategy.ts`
+const KNOWS_SLOTS = `${DISTRIBUTED}redis/slot-strategies/slots.ts`
 /** The members of `FormatSource`. None of them tells which formats a cache holds. */
 const FORMAT_SOURCE = /\.(current|check|whenChecked|refresh|refreshNow|hasChangedSince|beforeJudging)$/
 /** The one file of core that knows a runtime: `#runtime` under the conditions of package.json. */
@@ -68,13 +68,13 @@ const CLOCK = 'packages/core/src/async/clock.ts'
 const COMPAT_USERS =
   /^packages\/core\/src\/((local\/)?compat\/|(local\/(ttl|public-sync)-cache|telemetry\/deprecated-otel|index|engine)\.ts$)/
 
-/** Each is an entry of its own. They share `core/follow`, which knows neither of them. */
+/** Each is an entry of its own. They share `core/cdc`, which knows neither of them. */
 const DATABASES = ['core/postgres', 'core/mysql']
 
 /** Modules that are entries of their own, and bridges to packages that the user has installed. */
 const BRIDGES: Readonly<Record<string, readonly string[]>> = {
   'core/telemetry': ['@opentelemetry/api', 'prom-client', 'node:diagnostics_channel', 'node:perf_hooks'],
-  'core/queries': [
+  'core/query-cache': [
     'node:async_hooks',
     'node:buffer',
     'node:crypto',
@@ -119,7 +119,7 @@ export const nevers: Rule = (graph) =>
       if (to === 'distributed/redis/transport' || to === 'distributed/embedded' || packageOf(imported) === undefined)
         return `${from} is pure and must not import ${to}`
     }
-    const isUser = from === to || (from === 'core/queries' && to === 'core/postgres')
+    const isUser = from === to || (from === 'core/query-cache' && to === 'core/postgres')
     if (DATABASES.includes(to) && !isUser && from.startsWith('core/')) return `only users of ${to} pay for it`
     if (from === 'distributed/sqlite' && to.startsWith('distributed/redis/')) return 'SQLite knows nothing of Redis'
     if (imported === `${DISTRIBUTED}redis/transport/resp-transport.ts`) {
@@ -153,7 +153,7 @@ export const layers: Rule = (graph) => [
 /** The front knows a store by its interface alone, and opens no sockets. */
 export const seam: Rule = (graph) =>
   each(graph, (file, imported) =>
-    isInFront(file.path) && SOCKETS.test(imported)
+    isStoreIndependent(file.path) && SOCKETS.test(imported)
       ? `${roomOf(file.path)} works over any store, and opens no sockets`
       : undefined,
   )
@@ -164,16 +164,19 @@ export const topology: Rule = (graph) => {
     packageOf(path) === 'distributed' && !KNOW_TOPOLOGIES.includes(roomOf(path))
   const imports = each(graph, ({ path }, imported) => {
     if (isAbove(path) && imported.includes('/transport/topology/')) return 'only the transport knows topologies'
-    const isImplementation = imported.startsWith(`${DISTRIBUTED}redis/layouts/`) && imported !== CHOOSES_LAYOUT
-    return isImplementation && roomOf(path) !== 'redis/layouts' ? 'the layouts stay behind Layout' : undefined
+    const isImplementation =
+      imported.startsWith(`${DISTRIBUTED}redis/slot-strategies/`) && imported !== CHOOSES_STRATEGY
+    return isImplementation && roomOf(path) !== 'redis/slot-strategies'
+      ? 'the strategies stay behind SlotStrategy'
+      : undefined
   })
   const questions = [...graph.values()].flatMap(({ path, members }) => {
     if (!isAbove(path)) return []
     const isForbidden = (name: string): boolean =>
-      (name.endsWith('.isSlotted') && path !== CHOOSES_LAYOUT) ||
+      (name.endsWith('.isSlotted') && path !== CHOOSES_STRATEGY) ||
       (name.endsWith('.slotOf') && path !== KNOWS_SLOTS) ||
       (name === 'layout.kind' && !path.endsWith('/redis/legacy/old-layout.ts'))
-    return [...members].filter(isForbidden).map((name) => `${path}: only the layout asks ${name}`)
+    return [...members].filter(isForbidden).map((name) => `${path}: only the slot strategy asks ${name}`)
   })
   return [...imports, ...questions]
 }
@@ -256,8 +259,8 @@ export const folderCircles: Rule = (graph) => {
   return circlesOf(edges).map((circle) => `folders in a circle: ${circle.join(', ')}`)
 }
 
-function isInFront(path: string): boolean {
-  return packageOf(path) === 'distributed' && FRONT.includes(roomOf(path))
+function isStoreIndependent(path: string): boolean {
+  return packageOf(path) === 'distributed' && STORE_INDEPENDENT.includes(roomOf(path))
 }
 
 function isPure(path: string): boolean {

@@ -6,7 +6,7 @@ import { exampleWith } from './printed.js'
 import { runRecipe, userDatabase } from './run-recipe.js'
 
 const CACHE = 'core/src/cache.ts'
-const COMPANIONS = 'decorators/src/companions.ts'
+const PUT_AND_EVICT = 'decorators/src/put-and-evict.ts'
 const load = exampleWith(CACHE, "getOrSet('user:7'")
 const loadMany = exampleWith(CACHE, 'getOrSetMany')
 const memoize = exampleWith('decorators/src/with-cache.ts', 'cache hit')
@@ -43,7 +43,7 @@ describe.runIf(requireRedis())('the TSDoc examples', () => {
   it("keeps another writer's update when cachePut saves an older copy of the row", async () => {
     const [reader, writer] = await twoClients()
     const { findUser } = await runRecipe(memoize, reader)
-    const { saveUser } = await runRecipe(exampleWith(COMPANIONS, 'cachePut'), writer)
+    const { saveUser } = await runRecipe(exampleWith(PUT_AND_EVICT, 'cachePut'), writer)
     const older = await findUser(7)
     await reader.db.addMember(1, 7)
     await findUser.invalidate(7)
@@ -52,7 +52,7 @@ describe.runIf(requireRedis())('the TSDoc examples', () => {
   })
 
   it.each([
-    ['cacheEvict', COMPANIONS],
+    ['cacheEvict', PUT_AND_EVICT],
     ['invalidate', 'decorators/src/types.ts'],
   ])("removes only the changed user's result with %s", async (text, source) => {
     const [reader, writer] = await twoClients()

@@ -1,7 +1,7 @@
 /** Gives helpers access to the internal namespace state of any mtaio cache. */
 import { CacheConfigError } from '@mtaio/exceptions'
 import type { NamespaceName } from '../async/scope.js'
-import type { CacheNamespace } from '../loading/target.js'
+import type { CacheNamespace } from '../loading/load-target.js'
 
 interface Inside extends Partial<CacheNamespace<unknown>> {
   readonly loads?: Inside

@@ -5,18 +5,18 @@
  * because both the statement and the table's new fingerprint invalidate the whole table.
  */
 import { CacheConfigError } from '@mtaio/exceptions'
-import { partsOf, type Table } from '../follow/tables.js'
+import { partsOf, type Table } from '../cdc/tables.js'
 import { quoted } from '../input/checks.js'
 import type { Queryable } from './connection.js'
 import { type Definition, readDefinition } from './definition.js'
-import { digestOf, Layout } from './layout.js'
 import { identifierOf, type TableName, tableNameOf } from './names.js'
 import type { SchemaObserver } from './reader.js'
 import type { Server } from './server.js'
+import { digestOf, WatchedTables } from './watched-tables.js'
 
 export class Schema implements SchemaObserver {
   readonly #tables: ReadonlyMap<Table, TableName>
-  #layout: Layout | undefined
+  #watchedTables: WatchedTables | undefined
   /** The tables whose `CREATE TABLE` text must be checked for changes on the next refresh. */
   readonly #doubted = new Set<string>()
   /**
@@ -51,7 +51,7 @@ export class Schema implements SchemaObserver {
 
   /** Schedules a recheck of every table. Used when the follower skips part of the log and may have missed DDL. */
   doubtAll(): void {
-    for (const table of this.#layout?.watched ?? []) this.#doubted.add(identifierOf(table))
+    for (const table of this.#watchedTables?.watched ?? []) this.#doubted.add(identifierOf(table))
   }
 
   /**
@@ -59,21 +59,21 @@ export class Schema implements SchemaObserver {
    * events.
    */
   doubtProblems(): void {
-    for (const table of this.#layout?.watched ?? []) if (table.problem) this.mayBeAltered(table)
+    for (const table of this.#watchedTables?.watched ?? []) if (table.problem) this.mayBeAltered(table)
   }
 
   /**
-   * Rereads the table definitions that may be outdated. Returns the same `Layout` object as before unless one has
+   * Rereads the table definitions that may be outdated. Returns the same `WatchedTables` object as before unless one has
    * changed.
    */
-  async refresh(): Promise<Layout> {
-    if (this.#layout !== undefined && this.#doubted.size + this.#altered.size === 0) return this.#layout
+  async refresh(): Promise<WatchedTables> {
+    if (this.#watchedTables !== undefined && this.#doubted.size + this.#altered.size === 0) return this.#watchedTables
     const definitions = new Map<string, Definition>()
     const names = [...this.#tables.values()]
     let hasChanged = false
     for (const name of names) {
       if (definitions.has(identifierOf(name))) continue
-      const known = this.#layout?.find(name)
+      const known = this.#watchedTables?.find(name)
       const definition = await this.#definitionOf(name, known)
       hasChanged ||= definition !== known && digestOf(definition) !== known?.digest
       definitions.set(identifierOf(name), definition)
@@ -82,9 +82,9 @@ export class Schema implements SchemaObserver {
     this.#doubted.clear()
     this.#altered.clear()
     for (const identifier of this.#tableIds.keys()) if (!definitions.has(identifier)) this.#tableIds.delete(identifier)
-    if (this.#layout === undefined || hasChanged)
-      this.#layout = new Layout(this.#tables, [...definitions.values()], this.server.fold)
-    return this.#layout
+    if (this.#watchedTables === undefined || hasChanged)
+      this.#watchedTables = new WatchedTables(this.#tables, [...definitions.values()], this.server.fold)
+    return this.#watchedTables
   }
 
   async #definitionOf(name: TableName, known: Definition | undefined): Promise<Definition> {

@@ -3,7 +3,7 @@
  * process reports the same snapshot, the change log and the catalog are unchanged too. As with an HTTP conditional
  * request, the client sends a validator from its previous response, and the server compares it with its current state.
  */
-import type { LogPosition } from '../follow/source.js'
+import type { LogPosition } from '../cdc/source.js'
 
 /**
  * Identifies the backend process and the configuration that it has loaded. A snapshot can repeat after a crash, on a

@@ -2,7 +2,7 @@
 import { CacheConfigError } from '@mtaio/exceptions'
 import { Counter, Gauge, type Registry } from 'prom-client'
 import { quoted } from '../input/checks.js'
-import { type Measure, type Measured, type Named, readingsOf } from './deprecated-measures.js'
+import { type Measure, type Measured, type Named, readingsOf } from './deprecated-metrics.js'
 
 /** The caches of each metric that `collect` has registered. */
 const cachesByMetric = new WeakMap<object, Map<string, Measured<unknown>>>()

@@ -1,7 +1,7 @@
 /**
  * A synchronous SHA-256 (FIPS 180-4) for all runtimes. Web Crypto is asynchronous, so it can't be used to compute keys.
  */
-import { nodeModule } from './node-modules.js'
+import { nodeModule } from './node-builtins.js'
 
 // SHA-256's constants are the first 32 fractional bits of the cube roots of the first 64 primes and the square roots of
 // the first 8. A double has at least 17 bits to spare, so every engine computes the same values.

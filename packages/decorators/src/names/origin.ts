@@ -7,7 +7,7 @@
  * `cacheEvict` work across versions of the function and of mtaio.
  */
 
-import { nodeModule } from '../keys/node-modules.js'
+import { nodeModule } from '../keys/node-builtins.js'
 import { shortDigest, sourceOf } from './fingerprint.js'
 
 const OWN_PACKAGE = '@mtaio/decorators'

@@ -82,7 +82,11 @@ export class Encryption {
   encrypt(key: string, entry: StoredEntry): StoredEntry {
     if (!this.isOn) return entry
     const keys = this.newKeys()
-    return { ...entry, seal: sealOf(keys, key, entry), payload: encryptBytes(keys, entry.payload, Buffer.from(key)) }
+    return {
+      ...entry,
+      seal: computeEntryMac(keys, key, entry),
+      payload: encryptBytes(keys, entry.payload, Buffer.from(key)),
+    }
   }
 
   /** @throws CacheSerializationError if `verify` fails or the payload was modified */
@@ -106,7 +110,7 @@ export class Encryption {
       throw unreadable(key, why)
     }
     const keys = this.keysFrom(seal.subarray(0, SOURCE_BYTES), key)
-    if (timingSafeEqual(seal, sealOf(keys, key, entry))) return keys
+    if (timingSafeEqual(seal, computeEntryMac(keys, key, entry))) return keys
     throw unreadable(key, CHANGED)
   }
 
@@ -118,7 +122,7 @@ export class Encryption {
    */
   reseal(key: string, entry: StoredEntry, changed: StoredEntry): Uint8Array | undefined {
     const keys = entry.seal && this.verify(key, entry)
-    return keys && sealOf(keys, key, changed)
+    return keys && computeEntryMac(keys, key, changed)
   }
 
   newKeys(): ValueKeys {
@@ -180,7 +184,7 @@ export function decryptBytes(keys: ValueKeys, bytes: Uint8Array, context: Uint8A
   }
 }
 
-function sealOf({ source, sealKey }: ValueKeys, key: string, entry: StoredEntry): Uint8Array {
+function computeEntryMac({ source, sealKey }: ValueKeys, key: string, entry: StoredEntry): Uint8Array {
   const { codec, compressed, expiresAt, sliding, tags, fingerprint = '' } = entry
   const mac = createHmac('sha256', sealKey)
   // Prefix each part with its length so that different lists can't produce the same HMAC input.

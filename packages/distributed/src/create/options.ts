@@ -1,8 +1,8 @@
 /** The options of `createCache`, and which of them each backend receives. */
 import type { Bytes, TTLCacheOptions } from '@mtaio/core'
-import { SHARED_OPTIONS, type SharedCacheOptions } from '../front/options.js'
 import type { SharedAndDeprecatedOptions } from '../redis/cache/compat/options.js'
 import type { DistributedCacheOptions } from '../redis/cache/options.js'
+import { SHARED_OPTIONS, type SharedCacheOptions } from '../shared-cache/options.js'
 
 /** Options for `createCache`, all optional. It also accepts every `DistributedCache` option except `nodes`. */
 export interface CreateCacheOptions<T = any>

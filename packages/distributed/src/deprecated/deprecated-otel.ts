@@ -8,9 +8,9 @@ import {
   traceAllCaches,
 } from '@mtaio/core/otel'
 import { metrics } from '@opentelemetry/api'
-import { warnIgnored } from '../front/removed.js'
 import { DistributedCache } from '../redis/cache/distributed-cache.js'
-import { EARLIER_MEASURES, type MeasuredDistributedCache } from './deprecated-measures.js'
+import { warnIgnored } from '../shared-cache/removed-features.js'
+import { DEPRECATED_METRICS, type MeasuredDistributedCache } from './deprecated-metrics.js'
 
 export type { MeterCachesOptions, TracedCalls } from '@mtaio/core/otel'
 
@@ -30,7 +30,7 @@ export function meterCaches(
 ): () => void {
   const stopCommon = meterAnyCaches(caches, options)
   const meter = (options.meterProvider ?? metrics.getMeterProvider()).getMeter('@mtaio/distributed')
-  const stopEarlier = observe(meter, EARLIER_MEASURES, caches)
+  const stopEarlier = observe(meter, DEPRECATED_METRICS, caches)
   return () => {
     stopCommon()
     stopEarlier()

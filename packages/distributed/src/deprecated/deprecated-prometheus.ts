@@ -4,7 +4,7 @@
  */
 import { type CollectCachesOptions, collect, collectCaches as collectAnyCaches } from '@mtaio/core/prometheus'
 import { register } from 'prom-client'
-import { EARLIER_MEASURES, type MeasuredDistributedCache } from './deprecated-measures.js'
+import { DEPRECATED_METRICS, type MeasuredDistributedCache } from './deprecated-metrics.js'
 
 export type { CollectCachesOptions } from '@mtaio/core/prometheus'
 
@@ -17,7 +17,7 @@ export function collectCaches(
   options: CollectCachesOptions = {},
 ): () => void {
   const stopCommon = collectAnyCaches(caches, options)
-  const stopEarlier = collect(options.registry ?? register, EARLIER_MEASURES, caches)
+  const stopEarlier = collect(options.registry ?? register, DEPRECATED_METRICS, caches)
   return () => {
     stopCommon()
     stopEarlier()

@@ -3,7 +3,7 @@ import type { TlsOptions } from 'node:tls'
 import type { Duration } from '@mtaio/core'
 import { isRecord } from '@mtaio/core/engine'
 import { CacheConfigError } from '@mtaio/exceptions'
-import { removedError, withoutIgnored } from '../front/removed.js'
+import { removedError, withoutIgnored } from '../shared-cache/removed-features.js'
 
 /** Deprecated `CacheNode` options, which are accepted but ignored. */
 export interface DeprecatedNodeOptions {

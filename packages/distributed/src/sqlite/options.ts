@@ -7,7 +7,7 @@ import {
   checkSharedOptions,
   SHARED_OPTIONS,
   type SharedCacheOptions,
-} from '../front/options.js'
+} from '../shared-cache/options.js'
 import type { CacheFileOptions } from './file/cache-file.js'
 import { filePathOf } from './file/file-path.js'
 import { limitsOf } from './file/limits.js'

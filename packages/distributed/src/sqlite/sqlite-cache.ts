@@ -1,8 +1,8 @@
-/** The public `SqliteCache` class, which connects the shared cache API (`../front`) to an `SqliteStore`. */
+/** The public `SqliteCache` class, which connects the shared cache API (`../shared-cache`) to an `SqliteStore`. */
 import type { Clock } from '@mtaio/core'
-import { type FrontDependencies, rootOf } from '../front/front.js'
-import type { CheckedSharedOptions } from '../front/options.js'
-import { SharedCacheBase } from '../front/store-cache.js'
+import type { CheckedSharedOptions } from '../shared-cache/options.js'
+import { createRootDependencies, type SharedCacheDependencies } from '../shared-cache/shared-cache-impl.js'
+import { SharedCacheBase } from '../shared-cache/store-cache.js'
 import { loadDriver } from './file/driver.js'
 import { checkSqliteOptions, type SqliteCacheOptions } from './options.js'
 import { SqliteStore } from './sqlite-store.js'
@@ -47,7 +47,7 @@ export class SqliteCache<T = any> extends SharedCacheBase<T> {
       root.state.reporter.counts.evictions += count
     }
     const store = new SqliteStore({ path, mustExist, limits, clock, now, onError, onEvicted, root: namespace })
-    const root: FrontDependencies<T> = rootOf<T>({
+    const root: SharedCacheDependencies<T> = createRootDependencies<T>({
       kind: 'SqliteCache',
       store,
       storeName: () => `the cache file ${path}`,

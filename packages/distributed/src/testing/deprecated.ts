@@ -2,7 +2,7 @@
  * Stubs for the simulator, which isn't published. Importing these names still works, but using one throws an
  * explanatory error.
  */
-import { removedError } from '../front/removed.js'
+import { removedError } from '../shared-cache/removed-features.js'
 
 /** @deprecated Always throws. Test with `CacheNode`, or with `cacheContract` from `@mtaio/core/testing`. */
 function removed(..._ignored: unknown[]): never {

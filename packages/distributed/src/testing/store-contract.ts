@@ -2,7 +2,7 @@
 
 import type { Clock } from '@mtaio/core'
 import { type ContractCase, cacheContract } from '@mtaio/core/testing'
-import { StoreCache } from '../front/store-cache.js'
+import { StoreCache } from '../shared-cache/store-cache.js'
 import type { CacheStore } from '../store/cache-store.js'
 import { changeChecks } from './change-checks.js'
 import { entryChecks } from './entry-checks.js'

@@ -9,7 +9,7 @@ import { FaultProxy } from '#kit/faults/fault-proxy.js'
 import { closeAfterTest, requireRedis, startRedisServer } from '#kit/servers/redis-server.js'
 import { command, startOneShardCluster } from '#kit/servers/redis-topologies.js'
 import { presenceKeyOf } from '../../../../packages/distributed/src/redis/legacy/format-1-timestamps.js'
-import { MAX_MISSED_WRITES } from '../../../../packages/distributed/src/redis/server/health/missed-writes.js'
+import { MAX_MISSED_WRITES } from '../../../../packages/distributed/src/redis/per-server/health/retry-queue.js'
 import type { RedisStore } from '../../../../packages/distributed/src/redis/store/redis-store.js'
 
 const PATIENT = { operationTimeout: 20 }

@@ -5,7 +5,7 @@ import { FaultProxy } from '#kit/faults/fault-proxy.js'
 import { requireRedis, startRedisServer, temporaryFolder } from '#kit/servers/redis-server.js'
 import { command } from '#kit/servers/redis-topologies.js'
 import type { DistributedCacheOptions } from '../../../../packages/distributed/src/redis/cache/options.js'
-import { MAX_MISSED_WRITES } from '../../../../packages/distributed/src/redis/server/health/missed-writes.js'
+import { MAX_MISSED_WRITES } from '../../../../packages/distributed/src/redis/per-server/health/retry-queue.js'
 
 const numbered = (prefix: string, count: number) => Array.from({ length: count }, (_, i) => `${prefix}${i}`)
 

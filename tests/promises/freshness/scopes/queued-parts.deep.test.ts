@@ -9,7 +9,7 @@ import { openCache } from '#kit/clients/open-cache.js'
 import { FaultProxy } from '#kit/faults/fault-proxy.js'
 import { type RedisServer, requireRedis, startRedisServer } from '#kit/servers/redis-server.js'
 import { startRedisCluster } from '#kit/servers/redis-topologies.js'
-import { Backlog } from '../../../../packages/distributed/src/sqlite/entries/backlog.js'
+import { SqliteRetryQueue } from '../../../../packages/distributed/src/sqlite/entries/retry-queue.js'
 import { errorsOf, until } from './fixture.js'
 
 const range = (length: number): number[] => Array.from({ length }, (_, n) => n)
@@ -175,8 +175,13 @@ it('on a file, no page stays old if visitors come between the transactions of th
 
   // Each attempt commits one transaction, and the next one finds the file locked.
   let allowed = 0
-  const { write } = Backlog.prototype
-  const spy = vi.spyOn(Backlog.prototype, 'write').mockImplementation(function (this: Backlog, database, now, commit) {
+  const { write } = SqliteRetryQueue.prototype
+  const spy = vi.spyOn(SqliteRetryQueue.prototype, 'write').mockImplementation(function (
+    this: SqliteRetryQueue,
+    database,
+    now,
+    commit,
+  ) {
     write.call(this, database, now, () => {
       if (allowed === 0) throw Object.assign(new Error('database is locked'), { errcode: 5, code: 'SQLITE_BUSY' })
       allowed--

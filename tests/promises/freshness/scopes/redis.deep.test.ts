@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'v
 import { openCache } from '#kit/clients/open-cache.js'
 import { FaultProxy } from '#kit/faults/fault-proxy.js'
 import { type RedisServer, requireRedis, startRedisServer } from '#kit/servers/redis-server.js'
-import { Entries } from '../../../../packages/distributed/src/front/entries.js'
+import { Entries } from '../../../../packages/distributed/src/shared-cache/entries.js'
 import { errorsOf, tagsOf, turn, until } from './fixture.js'
 import { testSharedCache } from './shared.js'
 

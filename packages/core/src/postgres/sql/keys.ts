@@ -1,5 +1,5 @@
 /**
- * The SQL that normalizes column values to row keys, such as `id=7`. `../spelling.ts` must produce the same keys for
+ * The SQL that normalizes column values to row keys, such as `id=7`. `../row-keys.ts` must produce the same keys for
  * `follower.rows`.
  */
 

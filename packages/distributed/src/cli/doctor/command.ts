@@ -4,7 +4,7 @@ import { type Command, EXIT, parseOptions, print, printJson } from '../terminal.
 import { checkFile } from './file.js'
 import { type Finding, formatFindings, isUnhealthy } from './finding.js'
 import { checkRedis } from './redis.js'
-import { parseWaitLimit, requireSeveralServers, waitForCopies } from './wait.js'
+import { parseWaitLimit, requireSeveralServers, waitForReplication } from './wait.js'
 
 export const doctor: Command = {
   help: `mtaio doctor                  Check topology, latency, permissions, Lua scripts, key placement, client tracking,
@@ -39,5 +39,5 @@ async function runChecks(
     return { findings: await (connection.isFile ? checkFile(connection) : checkRedis(connection)) }
   const limit = parseWaitLimit(wait)
   requireSeveralServers(connection)
-  return waitForCopies(() => checkRedis(connection), { limit, isStrict })
+  return waitForReplication(() => checkRedis(connection), { limit, isStrict })
 }

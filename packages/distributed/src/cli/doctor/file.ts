@@ -56,7 +56,7 @@ function checkDatabase(database: Database, timeout: number): Finding[] {
   const path = realpathSync(database.path)
   const entries = formatCount(database.number('SELECT count(*) FROM entries')!, 'entry', 'entries')
   const fileSystem = process.platform === 'linux' ? NETWORK_FILE_SYSTEMS[statfsSync(path).type >>> 0] : undefined
-  const rights = judgeRights(path)
+  const rights = judgePermissions(path)
   return [
     ...findingsOf('topology', [
       fileSystem === undefined
@@ -74,7 +74,7 @@ function checkDatabase(database: Database, timeout: number): Finding[] {
   ]
 }
 
-function judgeRights(path: string): CheckResult {
+function judgePermissions(path: string): CheckResult {
   try {
     accessSync(path, constants.R_OK | constants.W_OK)
     accessSync(dirname(path), constants.W_OK)

@@ -5,7 +5,7 @@
 import type { CacheError } from '@mtaio/exceptions'
 import { KeySpace } from '../../redis/format/keys.js'
 import { type CheckResult, note, ok, problem } from './finding.js'
-import type { Attempt } from './rights.js'
+import type { Attempt } from './permissions.js'
 
 export interface Placement {
   /** The keys in `SAMPLES` that the server rejected with CROSSSLOT. */

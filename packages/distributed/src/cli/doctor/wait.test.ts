@@ -2,7 +2,7 @@ import { CacheConfigError } from '@mtaio/exceptions'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { connectionOf } from '../connection.js'
 import type { Finding, Level } from './finding.js'
-import { parseWaitLimit, requireSeveralServers, waitForCopies } from './wait.js'
+import { parseWaitLimit, requireSeveralServers, waitForReplication } from './wait.js'
 
 const finding = (check: string, level: Level): Finding => ({ check, level, message: `${check} ${level}`, servers: [] })
 const FILLED = finding('copies', 'ok')
@@ -23,7 +23,7 @@ async function wait(answers: (Finding[] | Error)[], isStrict = false) {
   const sleep = async (ms: number) => {
     now += ms
   }
-  const result = await waitForCopies(check, { limit: 12_000, isStrict }, { now: () => now, sleep })
+  const result = await waitForReplication(check, { limit: 12_000, isStrict }, { now: () => now, sleep })
   return { ...result, checkedAt, told: stderr.mock.calls.map(([line]) => line) }
 }
 

@@ -63,7 +63,7 @@ export function requireSeveralServers({ isFile, options }: Connection): void {
 /**
  * Repeats `check` until `copies` is `ok` or the time limit is reached. Prints the reason for waiting to standard error.
  */
-export async function waitForCopies(
+export async function waitForReplication(
   check: () => Promise<Finding[]>,
   { limit, isStrict }: WaitOptions,
   timer: Timer = SYSTEM_TIMER,

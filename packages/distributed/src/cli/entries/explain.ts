@@ -1,5 +1,5 @@
 /** `mtaio explain`: shows an entry's state and the reason for it. */
-import type { Explanation } from '../../front/explain/explanation.js'
+import type { Explanation } from '../../shared-cache/explain/explanation.js'
 import type { ReplicaReport } from '../../store/key-report.js'
 import { CONNECTION_NOTE, CONNECTION_OPTIONS, connectionOf } from '../connection.js'
 import { reportGaps, withStore } from '../store/with-store.js'

@@ -1,7 +1,7 @@
 /** `mtaio keys`: lists the keys in a namespace. */
 import { CacheConfigError } from '@mtaio/exceptions'
 import { matchesGlob } from '../../embedded/glob.js'
-import type { Explanation } from '../../front/explain/explanation.js'
+import type { Explanation } from '../../shared-cache/explain/explanation.js'
 import { CONNECTION_NOTE, CONNECTION_OPTIONS, type Connection, connectionOf } from '../connection.js'
 import type { OpenStore } from '../store/open-store.js'
 import { reportGaps, withStore } from '../store/with-store.js'

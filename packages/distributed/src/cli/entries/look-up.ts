@@ -1,8 +1,8 @@
 /** Looks up a single entry for `mtaio get` and `mtaio explain`. */
 import { CacheConfigError, CacheSerializationError } from '@mtaio/exceptions'
-import { Entries } from '../../front/entries.js'
-import { checkValue, EVERYTHING, pathOf, reportOn } from '../../front/explain/explain.js'
-import { type Explanation, explanationOf } from '../../front/explain/explanation.js'
+import { Entries } from '../../shared-cache/entries.js'
+import { checkValue, EVERYTHING, pathOf, reportOn } from '../../shared-cache/explain/explain.js'
+import { type Explanation, explanationOf } from '../../shared-cache/explain/explanation.js'
 import type { StoredEntry } from '../../store/cache-store.js'
 import type { OpenStore } from '../store/open-store.js'
 import { decodeStored } from './stored-value.js'

@@ -1,8 +1,8 @@
 /** Iterates over the entries that `mtaio keys` lists and `mtaio del` counts. */
 
-import { Entries } from '../../front/entries.js'
-import { pathOf, reportOn } from '../../front/explain/explain.js'
-import { type Explanation, explanationOf } from '../../front/explain/explanation.js'
+import { Entries } from '../../shared-cache/entries.js'
+import { pathOf, reportOn } from '../../shared-cache/explain/explain.js'
+import { type Explanation, explanationOf } from '../../shared-cache/explain/explanation.js'
 import type { OpenStore, StoredKey } from '../store/open-store.js'
 
 export interface Selection {

@@ -7,7 +7,7 @@
  */
 import { FORMAT } from '../../redis/format/envelope.js'
 import { parseKey } from '../../redis/format/keys.js'
-import { type KeySample, readHead, type Servers, sampleKeys } from './sample.js'
+import { type KeySample, readHeader, type Servers, sampleKeys } from './sample.js'
 
 export interface Survey extends KeySample {
   /** The full namespace paths, such as `mtaio/users`, in sorted order. */
@@ -15,16 +15,16 @@ export interface Survey extends KeySample {
 }
 
 /** Limits on the number of record headers to read, per key prefix and in total. */
-const HEADS_PER_GROUP = 16
-const MAX_HEADS = 2000
+const HEADERS_PER_GROUP = 16
+const MAX_HEADERS = 2000
 
 /** Discovers namespaces from a sample of the servers' keys. Never rejects. */
 export async function findNamespaces(servers: Servers): Promise<Survey> {
   const { keys, isComplete } = await sampleKeys(servers, '*')
   const candidates = candidatesAmong([...keys.keys()])
-  const paths = await Promise.all(candidates.slice(0, MAX_HEADS).map((key) => pathOf(servers, keys.get(key)!, key)))
+  const paths = await Promise.all(candidates.slice(0, MAX_HEADERS).map((key) => pathOf(servers, keys.get(key)!, key)))
   const namespaces = [...new Set(paths.filter((path) => path !== undefined))].sort()
-  return { keys, namespaces, isComplete: isComplete && candidates.length <= MAX_HEADS }
+  return { keys, namespaces, isComplete: isComplete && candidates.length <= MAX_HEADERS }
 }
 
 /**
@@ -35,7 +35,7 @@ function candidatesAmong(keys: readonly string[]): string[] {
   const roots = [...new Set(markers.map((key) => key.slice(0, key.indexOf('#//'))))]
   const withColon = roots.filter((root) => root.includes(':')).sort((a, b) => b.length - a.length)
   const sizes = new Map<string, number>()
-  const rounds: string[][] = Array.from({ length: HEADS_PER_GROUP }, () => [])
+  const rounds: string[][] = Array.from({ length: HEADERS_PER_GROUP }, () => [])
   for (const key of keys) {
     const root = withColon.find((each) => key.startsWith(each)) ?? ''
     const end = key.indexOf(':', root.length)
@@ -49,7 +49,7 @@ function candidatesAmong(keys: readonly string[]): string[] {
 }
 
 async function pathOf(servers: Servers, node: string, key: string): Promise<string | undefined> {
-  const head = await readHead(servers, node, key)
+  const head = await readHeader(servers, node, key)
   if (head === undefined) return undefined
   const root = key.slice(0, head.format === FORMAT ? head.owner : key.search(/[:/]/))
   const parsed = parseKey(root, key)

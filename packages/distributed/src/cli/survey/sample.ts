@@ -27,7 +27,7 @@ export interface KeyCount {
 }
 
 /** The header fields of a record that holds a value. */
-export interface RecordHead {
+export interface RecordHeader {
   readonly format: number
   /** The length of the cache's root namespace, modulo 256. Only record format 2 stores it. */
   readonly owner: number
@@ -87,7 +87,7 @@ export async function countKeys(servers: Servers, node: string, pattern: string,
 }
 
 /** Reads a record's header. Returns `undefined` if the key is a tombstone, isn't an mtaio record, or can't be read. */
-export async function readHead(servers: Servers, node: string, key: string): Promise<RecordHead | undefined> {
+export async function readHeader(servers: Servers, node: string, key: string): Promise<RecordHeader | undefined> {
   const head = await ask(servers, node, ['GETRANGE', key, '0', `${STAMPS_AT - 1}`]).catch(() => null)
   if (!(head instanceof Uint8Array) || head.length < OWNER_AT || !hasVersion(head) || isTombstone(head))
     return undefined

@@ -1,7 +1,7 @@
 /** The statistics and events that `DistributedCache` adds to those of other caches. */
 import type { CacheEvents } from '@mtaio/core'
-import type { SharedCacheStats } from '../../front/types.js'
-import type { Replica } from '../server/replica.js'
+import type { SharedCacheStats } from '../../shared-cache/types.js'
+import type { Replica } from '../per-server/replica.js'
 
 /** The standard {@link CacheEvents}, plus events for server availability. */
 export type DistributedCacheEvents<T> = CacheEvents<T> & {

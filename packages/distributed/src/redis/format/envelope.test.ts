@@ -5,7 +5,7 @@ import { at, entryWith, FOREVER, flipped, NOW } from '../../../test-support/reco
 import type { StoredEntry } from '../../store/cache-store.js'
 import {
   DELETION,
-  decodeHead,
+  decodeHeader,
   decodeRecord,
   encodeRecord,
   GAP,
@@ -166,7 +166,7 @@ describe('the head of a record', () => {
       fc.property(records, ({ bytes, entry, place }) => {
         const isAccepted = (bit: number) => {
           try {
-            return decodeHead(flipped(bytes, bit), place.key) !== undefined
+            return decodeHeader(flipped(bytes, bit), place.key) !== undefined
           } catch {
             return false
           }
@@ -182,7 +182,7 @@ describe('the head of a record', () => {
     fc.assert(
       fc.property(records, ({ entry, version, place, bytes }) => {
         const headLength = bytes.length - entry.payload.length
-        const headOf = (length: number) => decodeHead(received(bytes.subarray(0, length)), place.key)
+        const headOf = (length: number) => decodeHeader(received(bytes.subarray(0, length)), place.key)
         expect([...bytes.keys()].filter((length) => (headOf(length) === undefined) !== length < headLength)).toEqual([])
         expect(headOf(headLength)).toMatchObject({ ...entry, version, payload: new Uint8Array(0), hasPayload: false })
       }),
@@ -192,7 +192,7 @@ describe('the head of a record', () => {
 
   /** The record after a `touch`, which knows only its head. */
   function touched(bytes: Uint8Array, key: string, lifetime: Partial<StoredEntry>, depth: number): Uint8Array {
-    const head = decodeHead(bytes, key)!
+    const head = decodeHeader(bytes, key)!
     const copy = Uint8Array.from(bytes)
     copy.set(encodeRecord({ ...head, ...lifetime }, at(1), { key, owner: head.owner, depth }, head))
     return copy

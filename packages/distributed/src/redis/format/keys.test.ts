@@ -3,16 +3,16 @@ import { describe, expect, it } from 'vitest'
 import { at } from '../../../test-support/records.js'
 import { matchesGlob } from '../../embedded/glob.js'
 import {
+  backupMarkerKey,
   formatKeyOf,
   hashTagForTag,
-  isSpare,
+  isBackupMarkerKey,
   KeySpace,
   nodeListKeyOf,
   parseKey,
   spaceAt,
-  spareOf,
+  temporaryKeyFor,
   unusedKeyBeside,
-  waitingKeyOf,
 } from './keys.js'
 import { SLOT_COUNT, slotOf } from './slot.js'
 
@@ -35,7 +35,14 @@ const matches = (pattern: string, key: string) => matchesGlob(Buffer.from(patter
 function ownKeysOf(space: KeySpace): Record<string, string> {
   const [marker, slotted] = [space.markers.at(-1)!, space.markersIn(0).at(-1)!]
   const unused = { unused: unusedKeyBeside(marker), unusedInSlot: unusedKeyBeside(slotted) }
-  return { marker, slotted, ...unused, spare: spareOf(marker), clear: space.clearSignal, prefixes: space.prefixLog }
+  return {
+    marker,
+    slotted,
+    ...unused,
+    spare: backupMarkerKey(marker),
+    clear: space.clearSignal,
+    prefixes: space.prefixLog,
+  }
 }
 
 /** Those that it has for a key or a tag. */
@@ -44,7 +51,7 @@ function keysFor(space: KeySpace, name: string): Record<string, string> {
     entry: space.keyOf(name),
     lease: space.leaseOf(name),
     commit: space.commitOf(name),
-    waiting: waitingKeyOf(space.root, space.keyOf(name), at(0)),
+    waiting: temporaryKeyFor(space.root, space.keyOf(name), at(0)),
     tag: space.tagMarkerOf(name),
     tagInSlot: space.tagMarkerOf(name, hashTagForTag(name)),
     deleted: space.tagSignalOf('tag-deleted', name),
@@ -139,7 +146,7 @@ describe('the keys of a cache', () => {
   })
 
   it('differ for the large records of a transaction, which have one version', () => {
-    expect(waitingKeyOf('c', 'c:a', at(1))).not.toBe(waitingKeyOf('c', 'c:b', at(1)))
+    expect(temporaryKeyFor('c', 'c:a', at(1))).not.toBe(temporaryKeyFor('c', 'c:b', at(1)))
   })
 })
 
@@ -161,7 +168,7 @@ describe('a namespace', () => {
         expect([space.contains(keys.entry!), matches(space.patternBelow, keys.entry!)]).toEqual([isWithin, isWithin])
         expect(kindsWhere((key) => space.ownsMarker(key))).toEqual(isWithin ? markers : [])
         expect(kindsWhere((key) => space.isTagMarker(key))).toEqual(['tag', 'tagInSlot'])
-        expect(kindsWhere((key) => isSpare(key, space.root))).toEqual(['spare'])
+        expect(kindsWhere((key) => isBackupMarkerKey(key, space.root))).toEqual(['spare'])
         expect(kindsWhere((key) => matches(space.markerPattern, key))).toEqual(expect.arrayContaining(markers))
       }),
       { numRuns: 1000 },

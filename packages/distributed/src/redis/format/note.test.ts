@@ -1,21 +1,21 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import {
-  castsDoubt,
-  EVIDENCE_LASTS,
-  isReceipt,
-  type Note,
+  createResolvedNote,
+  isResolvedNote,
+  MIN_RECORD_RETENTION,
+  type MissedWriteNote,
+  mayBeStaleGivenNote,
   noteKeyOf,
   notesIn,
-  RECEIPT_TTL,
-  receiptFor,
-  type Testimony,
+  RESOLVED_NOTE_TTL,
+  type ReadSummary,
   withNote,
   writerBeside,
 } from './note.js'
 
 const NOW = 1_000_000
-const noteOf = (more: Partial<Note> = {}): Note => ({
+const noteOf = (more: Partial<MissedWriteNote> = {}): MissedWriteNote => ({
   writer: 1,
   at: NOW,
   servers: ['a'],
@@ -23,12 +23,13 @@ const noteOf = (more: Partial<Note> = {}): Note => ({
   until: NOW,
   ...more,
 })
-const add = (stored: readonly Note[], note: Note, now = NOW) => withNote(stored, note, now, () => 99)
+const add = (stored: readonly MissedWriteNote[], note: MissedWriteNote, now = NOW) =>
+  withNote(stored, note, now, () => 99)
 
 describe('the notes of a key', () => {
   it('keep the latest revision of each writer, and a receipt wins over the note that it settles', () => {
     const [note, renewal] = [noteOf(), noteOf({ at: NOW + 1 })]
-    const receipt = receiptFor(note, NOW)
+    const receipt = createResolvedNote(note, NOW)
     expect(add([note], receipt)).toEqual([receipt])
     expect(add([receipt], { ...note, isAbandoned: true })).toBeUndefined()
     expect(add([receipt], renewal)).toEqual([renewal])
@@ -37,7 +38,7 @@ describe('the notes of a key', () => {
 
   it('drop old receipts, and no note', () => {
     const [old, other] = [noteOf({ writer: 2 }), noteOf({ writer: 3 })]
-    expect(add([receiptFor(noteOf(), NOW), old], other, NOW + RECEIPT_TTL + 1)).toEqual([old, other])
+    expect(add([createResolvedNote(noteOf(), NOW), old], other, NOW + RESOLVED_NOTE_TTL + 1)).toEqual([old, other])
   })
 
   it('law: stay few however many writers exit, and stand for all that those have missed', () => {
@@ -48,10 +49,10 @@ describe('the notes of a key', () => {
           noteOf({ writer: i, servers: each, since: i, until: 2 * i, isAbandoned: true }),
         )
         let writers = 1000
-        const stored = left.reduce<Note[]>((notes, note) => withNote(notes, note, NOW, () => writers++)!, [])
+        const stored = left.reduce<MissedWriteNote[]>((notes, note) => withNote(notes, note, NOW, () => writers++)!, [])
         expect(stored.length).toBeLessThanOrEqual(8)
         for (const { servers, since, until } of left) {
-          const covers = (each: Note) =>
+          const covers = (each: MissedWriteNote) =>
             String(each.servers) === String(servers) && each.since <= since && each.until >= until
           expect(stored.some(covers)).toBe(true)
         }
@@ -64,16 +65,18 @@ describe('the notes of a key', () => {
   })
 
   it('leave out what is damaged', () => {
-    expect(notesIn([null, 7, { servers: 'a' }, { ...noteOf(), until: 'x' }, noteOf()]).map(isReceipt)).toEqual([false])
+    expect(notesIn([null, 7, { servers: 'a' }, { ...noteOf(), until: 'x' }, noteOf()]).map(isResolvedNote)).toEqual([
+      false,
+    ])
     expect(notesIn('text')).toEqual([])
   })
 })
 
 describe('a note that names the server a', () => {
-  const LATER = NOW + EVIDENCE_LASTS
-  const onlyOnA: Testimony = { writtenAt: 1, holders: ['a'], answered: ['a', 'b'], isQuorum: false, isDenied: false }
+  const LATER = NOW + MIN_RECORD_RETENTION
+  const onlyOnA: ReadSummary = { writtenAt: 1, holders: ['a'], answered: ['a', 'b'], isQuorum: false, isDenied: false }
 
-  it.each<[string, boolean, Partial<Note>, Partial<Testimony>, number]>([
+  it.each<[string, boolean, Partial<MissedWriteNote>, Partial<ReadSummary>, number]>([
     ['only a holds, once a tombstone may have gone', true, {}, {}, LATER],
     ['only a holds, while b would still show a tombstone', false, {}, {}, NOW],
     ['b lacks although it has missed nothing', true, {}, { isDenied: true }, NOW],
@@ -83,6 +86,6 @@ describe('a note that names the server a', () => {
     ['a alone was asked for, while the writer runs', false, {}, { answered: ['a'] }, LATER],
     ['a alone was asked for, after the writer has exited', true, { isAbandoned: true }, { answered: ['a'] }, NOW],
   ])('on a value that %s: doubt is %s', (_, expected, note, testimony, now) => {
-    expect(castsDoubt(noteOf(note), { ...onlyOnA, ...testimony }, now)).toBe(expected)
+    expect(mayBeStaleGivenNote(noteOf(note), { ...onlyOnA, ...testimony }, now)).toBe(expected)
   })
 })

@@ -4,8 +4,8 @@
  */
 import { LONG_AGO } from '@mtaio/core/engine'
 import type { CacheError } from '@mtaio/exceptions'
+import type { Replica } from '../per-server/replica.js'
 import type { ReplicaSet } from '../replicas/replica-set.js'
-import type { Replica } from '../server/replica.js'
 import { type FormatState, type VersionedState, writeState } from './stored-state.js'
 
 export interface StateEvents {

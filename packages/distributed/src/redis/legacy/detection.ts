@@ -11,9 +11,9 @@
 import type { CacheError } from '@mtaio/exceptions'
 import { KeySpace } from '../format/keys.js'
 import { makeVersion, NO_VERSION, newest, type Version } from '../format/version.js'
+import type { Write } from '../per-server/format.js'
+import type { Replica } from '../per-server/replica.js'
 import type { ReplicaSet } from '../replicas/replica-set.js'
-import type { Write } from '../server/format.js'
-import type { Replica } from '../server/replica.js'
 import { isTransient } from '../transport/errors.js'
 import type { AgreedState } from './agreed-state.js'
 import { Format0Registers } from './format-0-registers.js'
@@ -36,7 +36,7 @@ import { hasOldValue } from './survey.js'
 
 const RENEW_EVERY = 3_600_000
 
-export class Detection {
+export class LegacyClientDetector {
   /** True once a server has shown this client a sign of a client of format 1. */
   hasSeenOldClient = false
   readonly oldServers: OldServers = new WeakSet()

@@ -3,18 +3,18 @@
 import { CacheConfigError } from '@mtaio/exceptions'
 import type { KeySpace } from '../format/keys.js'
 import type { Version } from '../format/version.js'
-import type { ReplicaSet } from '../replicas/replica-set.js'
-import type { Bookkeeping } from '../server/bookkeeping.js'
-import type { Call } from '../server/call.js'
-import { MAX_LEAD } from '../server/clock/cluster-clock.js'
-import { versionOfFailure } from '../server/clock/version-of-failure.js'
+import { MAX_LEAD } from '../per-server/clock/cluster-clock.js'
+import { versionOfFailure } from '../per-server/clock/version-of-failure.js'
+import type { InternalKeyReader } from '../per-server/internal-key-reader.js'
 import type {
   Cause,
   DeferredInvalidation,
   InvalidationFormat,
   InvalidationRequest,
-  Subject,
-} from '../server/invalidation-format.js'
+  InvalidationTarget,
+} from '../per-server/invalidation-format.js'
+import type { OperationContext } from '../per-server/operation-context.js'
+import type { ReplicaSet } from '../replicas/replica-set.js'
 import type { AgreedState } from './agreed-state.js'
 import { timestampWrite, writeTimestamps } from './format-1-invalidation.js'
 import {
@@ -41,7 +41,7 @@ export class DualInvalidation implements InvalidationFormat {
 
   async invalidate(
     { space, subjects, isExpiry }: InvalidationRequest,
-    call: Call,
+    call: OperationContext,
     writeMarkers: (version?: Version) => Promise<void>,
   ): Promise<void> {
     const { replicas, agreed, log } = this
@@ -56,7 +56,7 @@ export class DualInvalidation implements InvalidationFormat {
     else log.noteWithoutTimestamp()
   }
 
-  async fenceLoads(space: KeySpace, call: Call, logPrefix: () => Promise<void>): Promise<void> {
+  async fenceLoads(space: KeySpace, call: OperationContext, logPrefix: () => Promise<void>): Promise<void> {
     if (this.agreed.state !== 'mixed') await logPrefix()
     if (this.agreed.hasFormat1) await writeTimestamps(this.replicas, this.log, space, [loadsKeyOf(space)], false, call)
   }
@@ -89,7 +89,7 @@ export class DualInvalidation implements InvalidationFormat {
   }
 
   /** An idle near cache asks this again and again, so only the presence key is read unless there is a reason for more. */
-  async publishingRefusal(bookkeeping: Bookkeeping, deadline: number): Promise<CacheConfigError | undefined> {
+  async publishingRefusal(bookkeeping: InternalKeyReader, deadline: number): Promise<CacheConfigError | undefined> {
     const { formats, deps } = this.replicas
     const { reply } = await bookkeeping.get(presenceKeyOf(deps.root))
     if (reply instanceof Uint8Array || this.agreed.state === 'mixed') await formats.refreshNow(deadline)
@@ -99,6 +99,6 @@ export class DualInvalidation implements InvalidationFormat {
   }
 }
 
-function timestampKeyOf(space: KeySpace, subject: Subject): string {
+function timestampKeyOf(space: KeySpace, subject: InvalidationTarget): string {
   return subject.kind === 'tag' ? bucketKeyOf(space, subject.tag) : clearedKeysOf(space).at(-1)!
 }

@@ -17,8 +17,8 @@ import { endOfText, hasVersion, textAt, VERSION_AT } from '../format/envelope.js
 import { escapeGlob, type KeySpace } from '../format/keys.js'
 import type { Marker } from '../format/marker.js'
 import { compareVersions, copyVersion, NO_VERSION, newest, VERSION_BYTES, type Version } from '../format/version.js'
-import type { LayoutChoice } from '../server/layout.js'
-import type { RemoteServer } from '../server/remote-server.js'
+import type { RemoteServer } from '../per-server/remote-server.js'
+import type { SlotStrategyChoice } from '../per-server/slot-strategy.js'
 import { isTransient } from '../transport/errors.js'
 import { decodeEnvelope, isEnvelope } from './format-1-envelope.js'
 import { bucketOf, markerOf, pathsOf } from './format-1-timestamps.js'
@@ -63,7 +63,7 @@ export class Format0Registers {
 
   constructor(
     private readonly root: string,
-    private readonly layouts: LayoutChoice,
+    private readonly layouts: SlotStrategyChoice,
   ) {}
 
   /** Looks for format 0 on a server, once. */

@@ -1,7 +1,7 @@
 /** Sends writes of format 1 to one server, by the scripts that every embedded server knows. */
 
 import { checksumSeed, hasVersion, MIN_TTL, type StoredRecord, VERSION_AT } from '../format/envelope.js'
-import { Action, keysOf, NO_MARKERS } from '../format/plan.js'
+import { keysOf, NO_MARKERS, Opcode } from '../format/script-arguments.js'
 import {
   compareVersions,
   copyVersion,
@@ -13,7 +13,7 @@ import {
   type Version,
   writerOf,
 } from '../format/version.js'
-import { UNCERTAINTY } from '../server/fence.js'
+import { UNCERTAINTY } from '../per-server/fence.js'
 import {
   type Applied,
   type ApplyOptions,
@@ -23,10 +23,10 @@ import {
   type IncrementRequest,
   type Write,
   type WriteOutcome,
-} from '../server/format.js'
-import type { Answer, RemoteServer } from '../server/remote-server.js'
-import { isLuaRefusal } from '../server/script-runner.js'
-import { wrongReply } from '../transport/errors.js'
+} from '../per-server/format.js'
+import type { Answer, RemoteServer } from '../per-server/remote-server.js'
+import { isLuaRefusal } from '../per-server/script-runner.js'
+import { unexpectedReplyError } from '../transport/errors.js'
 import type { Reply } from '../transport/reply.js'
 import type { SendOptions } from '../transport/transport.js'
 import {
@@ -98,7 +98,7 @@ function withWriter(outcome: WriteOutcome): WriteOutcome {
 
 /** Removes that record, and no other one. */
 function withdrawalOf({ key, envelope }: Write): Write {
-  return { action: Action.remove, key, envelope, ttl: 0, markers: NO_MARKERS, expected: NO_VERSION }
+  return { action: Opcode.remove, key, envelope, ttl: 0, markers: NO_MARKERS, expected: NO_VERSION }
 }
 
 async function runScript(
@@ -108,7 +108,7 @@ async function runScript(
   oldServers: OldServers,
 ): Promise<Applied> {
   const seen = (write: Write): readonly string[] => oldLayoutOf(node.layout).withEntry(timestampsOf(write))
-  const stores = writes.filter(({ action }) => action !== Action.check)
+  const stores = writes.filter(({ action }) => action !== Opcode.check)
   const timestamps = [...new Set(stores.flatMap(seen))]
   const conditions = writes.flatMap((write, index) => conditionsOf(write, index, seen(write)))
   if (conditions.length === 0) return { outcomes: writes.map(() => DONE) }
@@ -123,7 +123,7 @@ async function runScript(
   if (answer.error !== undefined) return answer
   const { reply } = answer
   const isOutcome = Array.isArray(reply) ? reply.length === conditions.length : Number(reply) === 1
-  if (!isOutcome) return { error: wrongReply(node.id), mayHaveRun: true }
+  if (!isOutcome) return { error: unexpectedReplyError(node.id), mayHaveRun: true }
   const outcomes = writes.map(() => DONE)
   for (const [i, { index, isTimestamp }] of conditions.entries()) {
     const conflict: Reply = Array.isArray(reply) ? reply[i]! : reply
@@ -149,7 +149,7 @@ function timestampsOf({ markers, isCopy }: Write): readonly string[] {
 /** @param timestamps - those of the write that the script can read */
 function conditionsOf(write: Write, index: number, timestamps: readonly string[]): Condition[] {
   const { action, key, envelope, ttl, expected } = write
-  if (action !== Action.check) return [{ key, index, envelope, ttl: action === Action.remove ? -1 : ttl, expected }]
+  if (action !== Opcode.check) return [{ key, index, envelope, ttl: action === Opcode.remove ? -1 : ttl, expected }]
   const check = { index, envelope: '', ttl: 0 } as const
   const version = copyVersion(envelope, VERSION_AT)
   return [

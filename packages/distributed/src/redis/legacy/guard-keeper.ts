@@ -1,7 +1,7 @@
 /** Keeps a guard on each server of a current key space. A server that lacks it is surveyed first. */
 
+import type { Replica } from '../per-server/replica.js'
 import type { ReplicaSet } from '../replicas/replica-set.js'
-import type { Replica } from '../server/replica.js'
 import { isTransient } from '../transport/errors.js'
 import { oldLayoutOf } from './old-layout.js'
 import { type ServerState, type SurveyProgress, writeGuard, writeLastInvalidation } from './stored-state.js'

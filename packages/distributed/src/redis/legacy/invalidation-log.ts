@@ -1,10 +1,10 @@
 /** Remembers a client's invalidations while the key space is not mixed, in case it turns out to be mixed. */
 
 import { LONG_AGO } from '@mtaio/core/engine'
-import { Action } from '../format/plan.js'
+import { Opcode } from '../format/script-arguments.js'
 import type { Version } from '../format/version.js'
+import type { Replica } from '../per-server/replica.js'
 import type { ReplicaSet } from '../replicas/replica-set.js'
-import type { Replica } from '../server/replica.js'
 import { timestampWrite } from './format-1-invalidation.js'
 import { Origin } from './format-1-timestamps.js'
 import { readLastInvalidation, writeLastInvalidation } from './stored-state.js'
@@ -55,7 +55,7 @@ export class InvalidationLog {
     this.replicas.deps.clock.setTimer(() => {
       for (const [key, version] of provisional) {
         // A timestamp that another client has written since then stays.
-        const removal = () => ({ ...timestampWrite(key, version, Origin.provisional), action: Action.remove })
+        const removal = () => ({ ...timestampWrite(key, version, Origin.provisional), action: Opcode.remove })
         for (const replica of this.replicas.all) if (replica.isUp) void replica.store(removal)
       }
     }, REMOVE_AFTER)

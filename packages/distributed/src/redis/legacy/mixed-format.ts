@@ -8,7 +8,7 @@ import type { StoredEntry } from '../../store/cache-store.js'
 import { hasVersion, NO_TAGS, type RecordPlace, SEAL_BYTES, type StoredRecord, VERSION_AT } from '../format/envelope.js'
 import { KeySpace } from '../format/keys.js'
 import type { Marker, Markers } from '../format/marker.js'
-import { Action, keysOf, type MarkerGroup, NO_MARKERS } from '../format/plan.js'
+import { keysOf, type MarkerGroup, NO_MARKERS, Opcode } from '../format/script-arguments.js'
 import { compareVersions, NO_VERSION, newest, type Version } from '../format/version.js'
 import {
   type Applied,
@@ -19,11 +19,11 @@ import {
   type IncrementRequest,
   type RecordFormat,
   type Write,
-} from '../server/format.js'
-import { Format2 } from '../server/format-2.js'
-import type { InvalidationFormat } from '../server/invalidation-format.js'
-import type { LayoutChoice } from '../server/layout.js'
-import type { RemoteServer } from '../server/remote-server.js'
+} from '../per-server/format.js'
+import { Format2 } from '../per-server/format-2.js'
+import type { InvalidationFormat } from '../per-server/invalidation-format.js'
+import type { RemoteServer } from '../per-server/remote-server.js'
+import type { SlotStrategyChoice } from '../per-server/slot-strategy.js'
 import type { Format0Registers } from './format-0-registers.js'
 import { decodeOldRecord, encodeFormat1, type OldRecord } from './format-1-entries.js'
 import { FORMAT_1 } from './format-1-envelope.js'
@@ -40,7 +40,7 @@ import { applyFormat1, incrementFormat1, newestTimestamp, type OldServers, withT
 
 export interface MixedFormatDependencies {
   readonly root: string
-  readonly layouts: LayoutChoice
+  readonly layouts: SlotStrategyChoice
   readonly encryption: Encryption
   /** True if the cache has `codec: 'json'`. */
   readonly writesJson: boolean
@@ -194,7 +194,7 @@ export class MixedFormat implements RecordFormat {
     if (writes[0]!.envelope[0] === FORMAT_1) return applyFormat1(node, writes, options, oldServers)
     if (this.mode === 'mixed' && oldServers.has(node)) {
       // Such a server has no markers, and no record of format 2 that they could rule over.
-      return { outcomes: writes.map(({ action }) => (action >= Action.claim ? DONE : { kind: 'format-changed' })) }
+      return { outcomes: writes.map(({ action }) => (action >= Opcode.claim ? DONE : { kind: 'format-changed' })) }
     }
     // The script of format 2 knows no timestamps.
     const run = (some: readonly Write[]): Promise<Applied> => this.#writer.apply(node, some, options)

@@ -1,13 +1,13 @@
 /** Looks at each server when a connection opens and at each check-in: which state it has, and whether it can hold format 2. */
 import type { CacheError } from '@mtaio/exceptions'
 import { formatKeyOf } from '../format/keys.js'
-import { Action, markerStep, NO_MARKERS } from '../format/plan.js'
+import { markerOperation, NO_MARKERS, Opcode } from '../format/script-arguments.js'
 import { NO_VERSION } from '../format/version.js'
+import type { Replica } from '../per-server/replica.js'
+import { isLuaRefusal } from '../per-server/script-runner.js'
 import type { ReplicaSet } from '../replicas/replica-set.js'
-import type { Replica } from '../server/replica.js'
-import { isLuaRefusal } from '../server/script-runner.js'
 import { isTransient } from '../transport/errors.js'
-import type { Detection } from './detection.js'
+import type { LegacyClientDetector } from './detection.js'
 import { oldLayoutOf } from './old-layout.js'
 import type { StatePoll } from './state-poll.js'
 
@@ -16,7 +16,7 @@ export class ServerChecks {
 
   constructor(
     private readonly replicas: ReplicaSet,
-    private readonly detection: Detection,
+    private readonly detection: LegacyClientDetector,
     private readonly poll: StatePoll,
   ) {}
 
@@ -50,7 +50,7 @@ export class ServerChecks {
 
   /** Runs the script of format 2 with a step that changes nothing. An embedded server of format 1 refuses it. */
   async #probeScripts(replica: Replica): Promise<CacheError | undefined> {
-    const probe = markerStep(Action.check, formatKeyOf(this.replicas.deps.root), NO_VERSION, NO_MARKERS)
+    const probe = markerOperation(Opcode.check, formatKeyOf(this.replicas.deps.root), NO_VERSION, NO_MARKERS)
     const { error } = await replica.layout.apply(replica, [probe], {
       deadline: replica.probeDeadline,
       background: true,

@@ -9,7 +9,7 @@
  */
 import type { CacheError } from '@mtaio/exceptions'
 import { formatKeyOf } from '../format/keys.js'
-import type { Answer, RemoteServer } from '../server/remote-server.js'
+import type { Answer, RemoteServer } from '../per-server/remote-server.js'
 import { type Command, type Reply, textOf } from '../transport/reply.js'
 import { decodeTimestamp, latestKeyOf, Origin, originOf, presenceKeyOf } from './format-1-timestamps.js'
 

@@ -9,16 +9,16 @@ import { openCacheWithFixedIds } from '#kit/clients/open-cache.js'
 import { command } from '#kit/servers/redis-topologies.js'
 import { startNodes } from '#kit/servers/started-nodes.js'
 import {
-  castsDoubt,
+  createResolvedNote,
   isAbandonedAt,
   isRestartNote,
+  mayBeStaleGivenNote,
   notesIn,
-  receiptFor,
   restartNoteFor,
   withNote,
 } from '../format/note.js'
-import { changeDocument, contentOf } from '../server/documents/documents.js'
-import { storeNote } from '../server/documents/store-note.js'
+import { changeDocument, contentOf } from '../per-server/documents/documents.js'
+import { storeNote } from '../per-server/documents/store-note.js'
 import type { RedisStore } from '../store/redis-store.js'
 
 const ACTIVE = '{"writer":7,"at":5000,"servers":["server1"],"since":4000,"until":7000}'
@@ -57,7 +57,7 @@ describe('stored notes', () => {
 
   it('reads which servers and writes a note covers', () => {
     const isDistrusted = (server: string, writtenAt: number) =>
-      castsDoubt(
+      mayBeStaleGivenNote(
         parseNote(ABANDONED),
         { writtenAt, holders: [server], answered: [server], isQuorum: false, isDenied: false },
         5000,
@@ -78,7 +78,7 @@ describe('stored notes', () => {
     const { nodes, server, read } = await startClient()
     // While a server is down, the client can't resolve the restart note.
     await nodes[1]!.stop()
-    await storeNote(server, receiptFor(parseNote(ACTIVE), 6000))
+    await storeNote(server, createResolvedNote(parseNote(ACTIVE), 6000))
     expect(await read('mtaio#//{notes}7')).toEqual([JSON.parse(RECEIPT)])
     await storeNote(server, restartNoteFor('server1', 5000))
     expect(await read('mtaio#//{notes}11')).toEqual([JSON.parse(RESTART)])

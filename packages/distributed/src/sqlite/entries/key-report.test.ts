@@ -2,7 +2,7 @@
 import { ManualClock } from '@mtaio/core/testing'
 import { expect, it } from 'vitest'
 import { openFile, openRaw, tempPath } from '#kit/clients/cache-files.js'
-import { explain } from '../../front/explain/explain.js'
+import { explain } from '../../shared-cache/explain/explain.js'
 
 function open() {
   const [path, clock] = [tempPath(), new ManualClock()]

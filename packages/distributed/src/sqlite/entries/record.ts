@@ -28,8 +28,8 @@ interface Details {
 
 const FLAGS_AT = 4
 const EXPIRY_AT = 5
-const HEAD_BYTES = 13
-const DETAILS_AT = HEAD_BYTES + 4
+const HEADER_BYTES = 13
+const DETAILS_AT = HEADER_BYTES + 4
 const CODEC_BITS = 0x0f
 const IS_COMPRESSED = 0x10
 const HAS_DETAILS = 0x20
@@ -38,11 +38,11 @@ const NO_TAGS: readonly string[] = []
 
 export function encodeRecord(key: string, entry: StoredEntry): Uint8Array {
   const details = detailsOf(entry)
-  const payloadAt = details === undefined ? HEAD_BYTES : DETAILS_AT + Buffer.byteLength(details)
+  const payloadAt = details === undefined ? HEADER_BYTES : DETAILS_AT + Buffer.byteLength(details)
   const record = Buffer.allocUnsafe(payloadAt + entry.payload.length)
   record[FLAGS_AT] = entry.codec | (entry.compressed ? IS_COMPRESSED : 0) | (details === undefined ? 0 : HAS_DETAILS)
   record.writeDoubleBE(entry.expiresAt, EXPIRY_AT)
-  if (details !== undefined) record.writeUInt32BE(record.write(details, DETAILS_AT), HEAD_BYTES)
+  if (details !== undefined) record.writeUInt32BE(record.write(details, DETAILS_AT), HEADER_BYTES)
   record.set(entry.payload, payloadAt)
   record.writeUInt32BE(checksumOf(key, record))
   return record
@@ -50,11 +50,11 @@ export function encodeRecord(key: string, entry: StoredEntry): Uint8Array {
 
 /** Decodes a record. Returns `undefined` if it's corrupt or was written for a different key. */
 export function decodeRecord(key: string, bytes: unknown): StoredEntry | undefined {
-  if (!ArrayBuffer.isView(bytes) || bytes.byteLength < HEAD_BYTES) return undefined
+  if (!ArrayBuffer.isView(bytes) || bytes.byteLength < HEADER_BYTES) return undefined
   const record = asBuffer(bytes as Uint8Array)
   if (record.readUInt32BE() !== checksumOf(key, record)) return undefined
   const flags = record[FLAGS_AT]!
-  const payloadAt = flags & HAS_DETAILS ? DETAILS_AT + record.readUInt32BE(HEAD_BYTES) : HEAD_BYTES
+  const payloadAt = flags & HAS_DETAILS ? DETAILS_AT + record.readUInt32BE(HEADER_BYTES) : HEADER_BYTES
   const details: Details = flags & HAS_DETAILS ? JSON.parse(record.toString('utf8', DETAILS_AT, payloadAt)) : NO_DETAILS
   const { staleFor = 0, sliding, seal, tags = NO_TAGS, fingerprint, loadedTtl } = details
   return {

@@ -4,7 +4,7 @@
  */
 import type { CancelTimer, Clock } from '@mtaio/core'
 import { type CacheError, CacheTimeoutError } from '@mtaio/exceptions'
-import type { Backlog } from '../entries/backlog.js'
+import type { SqliteRetryQueue } from '../entries/retry-queue.js'
 import type { CacheFile } from '../file/cache-file.js'
 import type { JobQueue } from '../file/job-queue.js'
 import type { Housekeeping } from './housekeeping.js'
@@ -13,7 +13,7 @@ export interface BackgroundParts {
   readonly file: CacheFile
   readonly queue: JobQueue
   readonly housekeeping: Housekeeping
-  readonly backlog: Backlog
+  readonly backlog: SqliteRetryQueue
   readonly clock: Required<Clock>
   onError(error: CacheError): void
 }

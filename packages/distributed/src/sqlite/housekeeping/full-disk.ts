@@ -11,15 +11,15 @@
  * be filling the disk.
  */
 import type { CacheError } from '@mtaio/exceptions'
-import type { Backlog } from '../entries/backlog.js'
+import type { SqliteRetryQueue } from '../entries/retry-queue.js'
 import type { CacheFile } from '../file/cache-file.js'
 import type { Database } from '../file/database.js'
 import type { DiskShare } from '../file/disk-share.js'
 import { fileError, mayLackRoom } from '../file/errors.js'
 import type { Obstacle, Purpose } from '../file/job-queue.js'
-import type { LogSize } from '../file/log-size.js'
 import { freePages, pageCount, releasePages } from '../file/pages.js'
 import { MIN_COMMIT_BYTES, PAGE_BYTES } from '../file/schema.js'
+import type { LogSize } from '../file/wal-size.js'
 import type { Eviction } from './eviction.js'
 
 export interface FullDiskParts {
@@ -27,7 +27,7 @@ export interface FullDiskParts {
   readonly disk: DiskShare
   readonly log: LogSize
   readonly eviction: Eviction
-  readonly backlog: Backlog
+  readonly backlog: SqliteRetryQueue
   now(): number
   readonly onEvicted?: ((count: number) => void) | undefined
 }

@@ -1,6 +1,6 @@
 /** Compatibility shims for the deprecated membership API. Clients don't share a server list; each keeps its own. */
 import type { CacheConfigError } from '@mtaio/exceptions'
-import { removedError } from '../../../front/removed.js'
+import { removedError } from '../../../shared-cache/removed-features.js'
 
 /** @deprecated Use the server names in `cache.nodes`. */
 export interface Member {

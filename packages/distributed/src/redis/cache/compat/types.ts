@@ -1,8 +1,8 @@
 /** Deprecated types, kept so that existing imports still compile. */
 import type { CacheEntry as Entry } from '@mtaio/core'
 import type { EncryptionKey } from '../../../codec/encryption.js'
-import type { CallOptions } from '../../../front/types.js'
-import type { Consistency } from '../../server/quorums.js'
+import type { CallOptions } from '../../../shared-cache/types.js'
+import type { Consistency } from '../../per-server/quorums.js'
 import type { NodeInput, NodeOptions } from '../../transport/node-address.js'
 
 /** @deprecated Use `CallOptions`. */

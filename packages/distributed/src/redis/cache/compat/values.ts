@@ -7,7 +7,7 @@ import { CacheConfigError, CacheValueError } from '@mtaio/exceptions'
 import { CUSTOM_BYTES, CUSTOM_TEXT } from '../../../codec/encoded.js'
 import { Encryption, type EncryptionKey, type ValueKeys } from '../../../codec/encryption.js'
 import { type CodecChoice, type CodecOptions, type Encoded, ValueCodec } from '../../../codec/value-codec.js'
-import { removedError } from '../../../front/removed.js'
+import { removedError } from '../../../shared-cache/removed-features.js'
 import type { StoredEntry } from '../../../store/cache-store.js'
 import type { EncryptionOptions } from './types.js'
 

@@ -3,8 +3,8 @@
  * entries to make room, and each marker that it drops takes more entries with it. Under `noeviction` the writes fail instead.
  */
 import { CacheConfigError } from '@mtaio/exceptions'
-import type { Replica } from '../../server/replica.js'
-import type { Run } from './run.js'
+import type { Replica } from '../../per-server/replica.js'
+import type { MigrationRun } from './run.js'
 
 const MIB = 1024 * 1024
 /** The free memory that a page of entries needs, with the buffers of its commands: a share of `maxmemory`, within these limits. */
@@ -14,7 +14,7 @@ export class MemoryWatch {
   /** `evicted_keys` of each server at the first check. */
   readonly #evictedBefore = new Map<Replica, number>()
 
-  constructor(private readonly run: Run) {}
+  constructor(private readonly run: MigrationRun) {}
 
   /** Passes if the server does not answer INFO. @throws CacheConfigError if the server is about to evict, or has begun to */
   async check(replica: Replica): Promise<void> {

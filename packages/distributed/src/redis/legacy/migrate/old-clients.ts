@@ -6,11 +6,11 @@
  */
 import { CacheConfigError } from '@mtaio/exceptions'
 import { nodeListKeyOf } from '../../format/keys.js'
-import type { Replica } from '../../server/replica.js'
+import type { Replica } from '../../per-server/replica.js'
 import { textOf } from '../../transport/reply.js'
 import { latestKeyOf, PRESENCE_TTL, presenceKeyOf } from '../format-1-timestamps.js'
 import { guardIn } from '../stored-state.js'
-import { MAX_EXAMPLES, type Run } from './run.js'
+import { MAX_EXAMPLES, type MigrationRun } from './run.js'
 
 /** A presence key that is older than this shows no active client, ms. It must exceed `MAX_CURRENT_AGE`, too. */
 const MAX_RUNNING_AGE = 65_000
@@ -42,7 +42,7 @@ interface Signs {
 }
 
 /** @throws CacheConfigError for an embedded server of format 1, and if the clients of the cache have more servers than this one */
-export async function checkServers(run: Run, isForced: boolean): Promise<void> {
+export async function checkServers(run: MigrationRun, isForced: boolean): Promise<void> {
   const { all, formats, deps: parts } = run.replicas
   await run.everywhere((replica) => {
     formats.check(replica)
@@ -62,7 +62,7 @@ export async function checkServers(run: Run, isForced: boolean): Promise<void> {
 }
 
 /** Resolves when no old client can be running: at once, or within 65 s. @throws CacheConfigError if one is */
-export async function awaitOldClients(run: Run): Promise<void> {
+export async function awaitOldClients(run: MigrationRun): Promise<void> {
   const { clock } = run.replicas.time
   const began = clock.now()
   const before = new Map<Replica, Signs>()
@@ -88,13 +88,13 @@ export async function awaitOldClients(run: Run): Promise<void> {
 }
 
 /** Deletes the keys by which old clients are noticed. */
-export async function forgetOldClients(run: Run): Promise<void> {
+export async function forgetOldClients(run: MigrationRun): Promise<void> {
   const { all, deps: parts } = run.replicas
   const keys = [presenceKeyOf(parts.root), latestKeyOf(parts.root)]
   await Promise.all(all.flatMap((replica) => keys.map((key) => run.request(replica, ['DEL', key]))))
 }
 
-async function signsOn(run: Run, replica: Replica): Promise<Signs> {
+async function signsOn(run: MigrationRun, replica: Replica): Promise<Signs> {
   const { root } = run.replicas.deps
   const [presence, { reply: ttl }, latest] = await Promise.all([
     run.request(replica, ['GET', presenceKeyOf(root)]),
@@ -111,7 +111,7 @@ async function signsOn(run: Run, replica: Replica): Promise<Signs> {
  * An old client renews the presence key when it connects, so its connection is at least as old as the key. True if a
  * server does not tell.
  */
-async function mayHaveOldConnection(run: Run, replica: Replica, keyAge: number): Promise<boolean> {
+async function mayHaveOldConnection(run: MigrationRun, replica: Replica, keyAge: number): Promise<boolean> {
   const connections = await connectionsTo(run, replica)
   return connections?.some(({ age }) => age >= keyAge - AGE_TOLERANCE) ?? true
 }
@@ -122,7 +122,7 @@ async function mayHaveOldConnection(run: Run, replica: Replica, keyAge: number):
  *
  * @throws CacheConfigError if a connection looks like that
  */
-async function refuseQuietClients(run: Run, replica: Replica, keyAge: number): Promise<void> {
+async function refuseQuietClients(run: MigrationRun, replica: Replica, keyAge: number): Promise<void> {
   const age = Math.min(keyAge, PRESENCE_TTL) - AGE_TOLERANCE
   const quiet = ((await connectionsTo(run, replica)) ?? []).filter(
     (each) => each.age >= age && each.idle >= age - RENEWAL_INTERVAL && each.isLikeOldClient,
@@ -134,7 +134,7 @@ async function refuseQuietClients(run: Run, replica: Replica, keyAge: number): P
 }
 
 /** Returns the connections of applications; `undefined` if a server does not tell. */
-async function connectionsTo(run: Run, replica: Replica): Promise<Connection[] | undefined> {
+async function connectionsTo(run: MigrationRun, replica: Replica): Promise<Connection[] | undefined> {
   const lists = await run.askMasters(replica, ['CLIENT', 'LIST'])
   const lines = lists?.flatMap((list) => list.trim().split('\n'))
   // This leaves out the connection that asks, replicas, and Sentinels.

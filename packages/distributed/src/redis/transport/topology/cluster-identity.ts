@@ -2,12 +2,12 @@
  * Handshake checks that verify a cluster server's identity. In cloud and container environments, a removed server's
  * address is quickly reassigned.
  */
-import { changedError, errorOfReply } from '../errors.js'
+import { errorOfReply, topologyChangedError } from '../errors.js'
 import type { HandshakeStep } from '../node-address.js'
 import { ReplyError, textOf } from '../reply.js'
 import { splitAddress } from './announced-address.js'
-import { parseHoldings } from './slot-holdings.js'
 import { parseSlotMap, type SlotMap } from './slot-map.js'
+import { parseSlotOwnership } from './slot-ownership.js'
 
 /**
  * Returns a handshake step that rejects a server unless its slot map includes a member of our cluster. A server with an
@@ -21,7 +21,7 @@ export function membershipCheck(address: string, knownMap: () => SlotMap): Hands
         return errorOfReply(reply, address)
       const map = parseSlotMap(reply, splitAddress(address).host)
       const isMember = map?.sharesMemberWith(knownMap())
-      return isMember ? undefined : changedError(address, 'no longer belongs to this Redis Cluster')
+      return isMember ? undefined : topologyChangedError(address, 'no longer belongs to this Redis Cluster')
     },
   }
 }
@@ -37,8 +37,8 @@ export function onlyShardCheck(name: string): HandshakeStep {
     refusalIn(reply) {
       // Permission to run CLUSTER NODES is optional, so an error passes the check.
       const nodes = reply instanceof ReplyError ? '' : textOf(reply)
-      const isEmptyMaster = /myself,master/.test(nodes) && parseHoldings(nodes, name)?.owned === 0n
-      return isEmptyMaster ? changedError(name, 'resolved to a master without slots') : undefined
+      const isEmptyMaster = /myself,master/.test(nodes) && parseSlotOwnership(nodes, name)?.owned === 0n
+      return isEmptyMaster ? topologyChangedError(name, 'resolved to a master without slots') : undefined
     },
   }
 }

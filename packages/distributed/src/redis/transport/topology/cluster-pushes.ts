@@ -5,7 +5,7 @@
  */
 import { LONG_AGO } from '@mtaio/core/engine'
 import { CacheConnectionError, type CacheError } from '@mtaio/exceptions'
-import { changedError } from '../errors.js'
+import { topologyChangedError } from '../errors.js'
 import type { NodeAddress } from '../node-address.js'
 import type { Command } from '../reply.js'
 import { SideConnection } from '../side-connection.js'
@@ -81,7 +81,7 @@ export class ClusterPushes {
     if (!this.isInUse) return
     for (const group of this.groups) {
       if (address !== undefined && group.has(address)) continue
-      return this.context.onChanged(changedError(this.context.node, `has keys on another master, ${address}`))
+      return this.context.onChanged(topologyChangedError(this.context.node, `has keys on another master, ${address}`))
     }
   }
 

@@ -8,7 +8,7 @@ import { CacheConnectionError, type CacheError } from '@mtaio/exceptions'
 import { type HashingPolicy, slotUnder } from '../../format/slot.js'
 import { backoffDelay } from '../backoff.js'
 import { firstKeyOf } from '../command-keys.js'
-import { isForbidden, wrongReply } from '../errors.js'
+import { isForbidden, unexpectedReplyError } from '../errors.js'
 import type { PendingReply, Route } from '../pending-reply.js'
 import type { Reply, ReplyError } from '../reply.js'
 import type { NodeDescription, PushConnection, PushListener, SendOptions } from '../transport.js'
@@ -17,7 +17,7 @@ import { ClusterLayout, type ClusterSeeds } from './cluster-layout.js'
 import { ClusterPushes } from './cluster-pushes.js'
 import { ClusterScan } from './cluster-scan.js'
 import type { ClusterServer } from './cluster-server.js'
-import { firstAnswer } from './first-answer.js'
+import { hedgedRequest } from './hedged-request.js'
 import { SlotQueues } from './slot-queues.js'
 import type { Topology, TopologyContext } from './topology.js'
 
@@ -77,7 +77,7 @@ export class RedisCluster implements Topology, Route {
     if (!namesServer) return this.queues.redirect({ pending, ...pause })
     const { host, port } = splitAddress(target)
     if (host === '?') return pending.fail(unannouncedError(from))
-    if (!isPort(port)) return pending.fail(wrongReply(from))
+    if (!isPort(port)) return pending.fail(unexpectedReplyError(from))
     const address = `${host || splitAddress(from).host}:${port}`
     if (kind === 'ASK') return this.queues.redirect({ pending, askAt: address, ...pause })
     if (address === from) this.layout.reconnect(address)
@@ -151,7 +151,7 @@ export class RedisCluster implements Topology, Route {
       if (!pending.isSettled) this.layout.preferred = server
       return reply
     }
-    pending.settleWith(firstAnswer(masters, ask, options.deadline, tracker))
+    pending.settleWith(hedgedRequest(masters, ask, options.deadline, tracker))
   }
 }
 

@@ -12,7 +12,7 @@ import type { NodeAddress } from '../node-address.js'
 import { isSlottedClient, keyPrefixOf } from '../redis-client.js'
 import type { SendOptions } from '../transport.js'
 import { RedisCluster } from './cluster.js'
-import { Detection } from './detection.js'
+import { TopologyDetector } from './detection.js'
 import type { Finding } from './probe.js'
 import { SentinelMaster } from './sentinel.js'
 import { SingleServer } from './single-server.js'
@@ -39,7 +39,7 @@ export class NodeTopologies {
   /**
    * The topology for each configured node ID. Addresses in the same Redis Cluster or Sentinel group share one object.
    */
-  private readonly nodes = new Map<string, Topology | Detection>()
+  private readonly nodes = new Map<string, Topology | TopologyDetector>()
 
   constructor(
     private readonly tracker: CommandTracker,
@@ -62,7 +62,7 @@ export class NodeTopologies {
   /** Returns the topology of a node, or `undefined` if the node has not been detected yet or was removed. */
   detected(node: string): Topology | undefined {
     const topology = this.nodes.get(node)
-    return topology instanceof Detection ? undefined : topology
+    return topology instanceof TopologyDetector ? undefined : topology
   }
 
   /** @throws CacheConfigError if this would combine a Redis Cluster with other nodes */
@@ -81,7 +81,7 @@ export class NodeTopologies {
     else if (address.isDirect && client === undefined) this.nodes.set(id, new SingleServer(address, context))
     else {
       const decide = (finding: Finding, options: SendOptions): Promise<void> => this.decide(detection, finding, options)
-      const detection: Detection = new Detection(address, this.namespace, context, decide)
+      const detection: TopologyDetector = new TopologyDetector(address, this.namespace, context, decide)
       this.nodes.set(id, detection)
     }
   }
@@ -95,7 +95,7 @@ export class NodeTopologies {
     return true
   }
 
-  private async decide(detection: Detection, finding: Finding, options: SendOptions): Promise<void> {
+  private async decide(detection: TopologyDetector, finding: Finding, options: SendOptions): Promise<void> {
     const { id } = detection.address
     // Detection is over if the node was removed, or if probing another address has already determined its topology.
     const isOver = (): boolean => this.nodes.get(id) !== detection
@@ -114,15 +114,16 @@ export class NodeTopologies {
   }
 
   /** @throws CacheConfigError if one of the other nodes can't be a seed address for the same deployment */
-  private othersThan(detection: Detection, { kind }: Finding): Detection[] {
+  private othersThan(detection: TopologyDetector, { kind }: Finding): TopologyDetector[] {
     const others = [...this.nodes.values()].filter((other) => other !== detection)
-    const isAddress = (other: Dispatcher): other is Detection => other instanceof Detection && !other.address.client
+    const isAddress = (other: Dispatcher): other is TopologyDetector =>
+      other instanceof TopologyDetector && !other.address.client
     if (others.every(isAddress) && (kind !== 'slotted' || others.length === 0)) return others
     throw notAloneError(detection.address.id, kind)
   }
 
   /** @param detections - One per address of the node, starting with the one whose probe produced `finding`. */
-  private create(finding: Finding, detections: readonly Detection[]): Topology {
+  private create(finding: Finding, detections: readonly TopologyDetector[]): Topology {
     const addresses = detections.map(({ address }) => address)
     const first = addresses[0]!
     let topology: Topology = detections[0]!.single
@@ -135,7 +136,7 @@ export class NodeTopologies {
     return topology
   }
 
-  private use(topology: Topology, detections: readonly Detection[]): void {
+  private use(topology: Topology, detections: readonly TopologyDetector[]): void {
     for (const { address } of detections) this.nodes.set(address.id, topology)
     for (const detection of detections) detection.handOver(topology)
   }

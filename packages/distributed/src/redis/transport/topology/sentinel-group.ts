@@ -7,7 +7,7 @@
 import { CacheConfigError, CacheConnectionError, type CacheError } from '@mtaio/exceptions'
 import type { CommandTracker } from '../command-tracker.js'
 import { Endpoint } from '../endpoint.js'
-import { changedError, isTransient, wrongReply } from '../errors.js'
+import { isTransient, topologyChangedError, unexpectedReplyError } from '../errors.js'
 import type { NodeAddress, SentinelAddresses } from '../node-address.js'
 import { type Command, fieldsOf, type Reply, textOf } from '../reply.js'
 import { SideConnection } from '../side-connection.js'
@@ -164,7 +164,7 @@ export class SentinelGroup {
     ])
     if (master === null) throw unknownMasterError(from.endpoint.name, name)
     const [host, port] = Array.isArray(master) ? master.map(textOf) : []
-    if (!isPort(Number(port))) throw wrongReply(from.endpoint.name)
+    if (!isPort(Number(port))) throw unexpectedReplyError(from.endpoint.name)
     const fields = fieldsOf(state)
     const address = `${host}:${port}`
     const report: SentinelReport = {
@@ -179,7 +179,8 @@ export class SentinelGroup {
       otherIds: (Array.isArray(others) ? others : []).map((other) => fieldsOf(other).get('runid') ?? ''),
       groupSize: Array.isArray(others) ? others.length + 1 : this.sentinels.size,
     }
-    if (this.isStranger(report)) throw changedError(from.endpoint.name, `monitors a different master called ${name}`)
+    if (this.isStranger(report))
+      throw topologyChangedError(from.endpoint.name, `monitors a different master called ${name}`)
     this.subscribe(from)
     return report
   }

@@ -8,7 +8,7 @@ import type { PendingReply, Server } from '../pending-reply.js'
 import type { NodeDescription, NodeServer, PushConnection, PushListener, SendOptions } from '../transport.js'
 
 /**
- * Accepts commands for a node. It's either a `Topology`, or a `Detection` that queues commands until the kind of
+ * Accepts commands for a node. It's either a `Topology`, or a `TopologyDetector` that queues commands until the kind of
  * deployment is known.
  */
 export interface Dispatcher {

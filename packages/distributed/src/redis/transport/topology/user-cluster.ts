@@ -6,7 +6,7 @@
 import { SLOT_COUNT, slotOf } from '../../format/slot.js'
 import { firstKeyOf } from '../command-keys.js'
 import { Endpoint } from '../endpoint.js'
-import { changedError, closedError } from '../errors.js'
+import { closedError, topologyChangedError } from '../errors.js'
 import type { NodeAddress } from '../node-address.js'
 import type { PendingReply, Server } from '../pending-reply.js'
 import type { RedisClient } from '../redis-client.js'
@@ -16,7 +16,7 @@ import { ClientConnection, type Send, sendTo } from './client-connection.js'
 import { type ClusterClient, clusterClientOf } from './cluster-client.js'
 import { ClusterPushes } from './cluster-pushes.js'
 import { ClusterScan } from './cluster-scan.js'
-import { firstAnswer } from './first-answer.js'
+import { hedgedRequest } from './hedged-request.js'
 import { KeyPrefix } from './key-prefix.js'
 import { readSlotMap, type SlotMap } from './slot-map.js'
 import type { Topology, TopologyContext } from './topology.js'
@@ -107,7 +107,7 @@ export class UserCluster implements Topology {
     const masters = this.cluster.masters().sort((a, b) => Number(b === this.preferred) - Number(a === this.preferred))
     if (masters.length === 0) return ask(this.routing)
     const askMaster = async (name: string): Promise<[string, A]> => [name, await ask(this.serverAt(name, name))]
-    const [name, answer] = await firstAnswer(masters, askMaster, options.deadline, tracker)
+    const [name, answer] = await hedgedRequest(masters, askMaster, options.deadline, tracker)
     this.preferred = name
     return answer
   }
@@ -116,7 +116,7 @@ export class UserCluster implements Topology {
     const map = await this.askAny((server) => readSlotMap(server, options, this.context.tracker), options)
     const hasChanged = this.knownOwnership !== undefined && map.ownership !== this.knownOwnership
     this.knownOwnership = map.ownership
-    if (hasChanged) this.context.onChanged(changedError(this.context.node, 'has a new slot map'))
+    if (hasChanged) this.context.onChanged(topologyChangedError(this.context.node, 'has a new slot map'))
     return map
   }
 
@@ -175,7 +175,7 @@ export class UserCluster implements Topology {
     masters.delete(undefined)
     this.knownMasters = [...masters].sort().join()
     if (this.knownMasters === before) return
-    this.context.onChanged(changedError(this.context.node, 'has a new set of masters'))
+    this.context.onChanged(topologyChangedError(this.context.node, 'has a new set of masters'))
     if (before !== '') this.context.onConnected()
   }
 }

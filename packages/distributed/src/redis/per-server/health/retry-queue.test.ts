@@ -1,0 +1,250 @@
+import { CacheConnectionError, type CacheError } from '@mtaio/exceptions'
+import { describe, expect, it, vi } from 'vitest'
+import { at } from '../../../../test-support/records.js'
+import { MAX_MISSED_WRITES, type MissedWrite, RetryQueue } from './retry-queue.js'
+
+const errorWith = (code: string) => new CacheConnectionError(code, { code })
+const tick = () => new Promise(setImmediate)
+
+function setUp() {
+  const node = { isUp: true, probeSoon: vi.fn(), probeAfter: vi.fn(), onOverflow: vi.fn() }
+  const missedWrites = new RetryQueue(node)
+  const sent: string[] = []
+  const add = (id: string, more: Partial<MissedWrite> = {}, error?: CacheError) => {
+    const send = async () => {
+      sent.push(id)
+      return error
+    }
+    missedWrites.add({ id, send, ...more })
+  }
+  const deliver = async () => {
+    missedWrites.deliver()
+    await tick()
+  }
+  return { node, missedWrites, sent, add, deliver }
+}
+
+describe('hints', () => {
+  it('hold back the reads that they concern, until they are delivered', async () => {
+    const { node, missedWrites, add, deliver } = setUp()
+    const held = () => [
+      missedWrites.concern('key', []),
+      missedWrites.concern('other', ['space', 'tag']),
+      missedWrites.concern(undefined, ['tag']),
+      missedWrites.concern('user:1', []),
+      missedWrites.concern('other', ['space']),
+    ]
+    add('key')
+    expect([missedWrites.hasInvalidations, node.probeSoon.mock.calls.length]).toEqual([false, 1])
+    add('deleted tag', { marker: 'tag' })
+    add('prefix', { concerns: (key) => key.startsWith('user:') })
+    expect([missedWrites.hasInvalidations, ...held()]).toEqual([true, true, true, true, true, false])
+    await deliver()
+    expect([missedWrites.hasInvalidations, ...held()]).not.toContain(true)
+  })
+
+  it('hold back a marker while any of its hints is left', async () => {
+    const { missedWrites, add, deliver } = setUp()
+    add('expired tag', { marker: 'tag' })
+    add('deleted tag', { marker: 'tag' }, errorWith('ECONNRESET'))
+    await deliver()
+    expect([missedWrites.size, missedWrites.concern(undefined, ['tag'])]).toEqual([1, true])
+  })
+
+  it('keep the newer one of two with one id, and else the later one', async () => {
+    const { add, deliver } = setUp()
+    const arrived: string[] = []
+    const pairs = { newer: [at(1), at(2)], older: [at(2), at(1)], same: [at(1), at(1)], unknown: [at(2), undefined] }
+    for (const [id, versions] of Object.entries(pairs)) {
+      for (const [i, version] of versions.entries()) add(id, { version, onArrived: () => arrived.push(`${id} ${i}`) })
+    }
+    await deliver()
+    expect(arrived).toEqual(['newer 1', 'older 0', 'same 1', 'unknown 1'])
+  })
+
+  it('keep one in each lane of a key, and hold back its reads while any is left', async () => {
+    for (const last of ['failed', 'conditional', undefined] as const) {
+      const { missedWrites, sent, add, deliver } = setUp()
+      for (const lane of ['failed', 'conditional', undefined] as const) {
+        add('key', { lane })
+        add('key', { lane }, lane === last ? errorWith('ECONNRESET') : undefined)
+      }
+      await deliver()
+      expect([sent.length, missedWrites.size, missedWrites.concern('key', [])]).toEqual([3, 1, true])
+    }
+  })
+
+  it('keep the walk that began later', async () => {
+    const { add, deliver } = setUp()
+    const arrived: string[] = []
+    for (const beganAt of [1, 3, 2]) add('prefix', { beganAt, onArrived: () => arrived.push(`began at ${beganAt}`) })
+    await deliver()
+    expect(arrived).toEqual(['began at 3'])
+  })
+
+  it('keep one that is dated when sent, and repeat it for a later one that comes while it is under way', async () => {
+    const { missedWrites, sent, add, deliver } = setUp()
+    const send = vi.fn(async () => undefined)
+    add('tag', { isLast: true, isDatedWhenSent: true, send })
+    missedWrites.deliver()
+    expect(send).toHaveBeenCalledTimes(1)
+    add('tag', { version: at(1) })
+    await deliver()
+    expect([send.mock.calls.length, sent, missedWrites.size]).toEqual([2, [], 0])
+  })
+
+  it('replace one that removes pages if its date is fixed, or if the later one is dated when sent, too', async () => {
+    const { add, deliver } = setUp()
+    const arrived: string[] = []
+    add('fixed', { isLast: true, onArrived: () => arrived.push('earlier') })
+    add('fixed', { version: at(1), onArrived: () => arrived.push('later') })
+    add('both', { isLast: true, isDatedWhenSent: true, onArrived: () => arrived.push('earlier') })
+    add('both', { isLast: true, isDatedWhenSent: true, onArrived: () => arrived.push('later') })
+    await deliver()
+    expect(arrived).toEqual(['later', 'later'])
+  })
+
+  it('are delivered with the invalidations first, and each once', async () => {
+    const { missedWrites, sent, add, deliver } = setUp()
+    add('key')
+    add('tag', { marker: 'tag' })
+    add('clear', { concerns: () => true })
+    missedWrites.deliver()
+    await deliver()
+    expect([sent, missedWrites.size]).toEqual([['tag', 'clear', 'key'], 0])
+  })
+
+  it('are followed by those that remove pages, which stay until all others have arrived', async () => {
+    const { missedWrites, sent, add, deliver } = setUp()
+    const onArrived = vi.fn()
+    add('pages', { marker: 'pages', isLast: true, onArrived })
+    expect(missedWrites.hasEarlierWrites).toBe(false)
+    add('part', {}, errorWith('CLUSTERDOWN'))
+    await deliver()
+    expect([sent, missedWrites.size, missedWrites.hasEarlierWrites]).toEqual([['part', 'pages'], 2, true])
+    expect(onArrived).not.toHaveBeenCalled()
+    await deliver()
+    expect(sent.slice(2)).toEqual(['part'])
+    add('part')
+    await deliver()
+    expect([sent.slice(3), missedWrites.size, onArrived.mock.calls.length]).toEqual([['part', 'pages'], 0, 1])
+  })
+
+  it('deliver one that has replaced another while that was under way', async () => {
+    const { missedWrites, sent, add, deliver } = setUp()
+    add('key', { version: at(1), send: async () => void add('key', { version: at(2) }) })
+    await deliver()
+    expect([sent, missedWrites.size]).toEqual([['key'], 0])
+  })
+
+  it('stay where the node fails, and go where it refuses them for good', async () => {
+    const { node, missedWrites, add, deliver } = setUp()
+    const onArrived = vi.fn()
+    const passing = ['OOM', 'NOPERM', 'ERR', 'WRONGPASS']
+    for (const code of [...passing, 'WRONGTYPE', 'TOO_LARGE']) add(code, { onArrived }, errorWith(code))
+    await deliver()
+    expect(passing.filter((code) => missedWrites.concern(code, []))).toEqual(passing)
+    expect([missedWrites.size, missedWrites.failure?.code]).toEqual([4, 'OOM'])
+    expect([onArrived.mock.calls.length, node.probeAfter.mock.calls.length]).toEqual([0, 1])
+    for (const code of passing) add(code)
+    await deliver()
+    expect([missedWrites.size, missedWrites.failure]).toEqual([0, undefined])
+  })
+
+  it('are tried one at a time and in turns after a refusal, until one arrives', async () => {
+    const { missedWrites, sent, add, deliver } = setUp()
+    for (const id of ['a', 'b']) add(id, {}, errorWith('ERR'))
+    for (let i = 0; i < 4; i++) await deliver()
+    expect(sent.splice(0)).toEqual(['a', 'b', 'a', 'b', 'a'])
+    for (const id of ['c', 'd']) add(id)
+    await deliver()
+    expect([sent, missedWrites.size]).toEqual([['c', 'a', 'b', 'd'], 2])
+  })
+
+  it('are tried one at a time also if they have arrived too early before, and are refused now', async () => {
+    const { missedWrites, sent, add, deliver } = setUp()
+    let refusal: CacheError | undefined
+    const sendOf = (id: string) => async () => {
+      sent.push(id)
+      return refusal
+    }
+    for (const id of ['a', 'b']) add(id, { isLast: true, send: sendOf(id) })
+    add('part', {}, errorWith('CLUSTERDOWN'))
+    await deliver()
+    add('part')
+    refusal = errorWith('ERR')
+    await deliver()
+    sent.length = 0
+    for (let i = 0; i < 3; i++) await deliver()
+    expect([sent, missedWrites.size]).toEqual([['a', 'b', 'a'], 2])
+  })
+
+  it.each([
+    ['go on past a shard that is down', true, 1],
+    ['stop when the node is down', false, 1000 - 255],
+  ])('%s', async (_, isUp, left) => {
+    const { node, missedWrites, add, deliver } = setUp()
+    for (let i = 0; i < 1000; i++) add(`k${i}`, {}, i === 0 ? errorWith('CLUSTERDOWN') : undefined)
+    node.isUp = isUp
+    await deliver()
+    expect(missedWrites.size).toBe(left)
+  })
+
+  it('move to another address of the same node, and are delivered there', async () => {
+    const [from, to] = [setUp(), setUp()]
+    from.add('tag', { marker: 'tag' })
+    from.missedWrites.moveTo(to.missedWrites)
+    expect([from.missedWrites.size, from.missedWrites.hasInvalidations, to.missedWrites.concern('k', ['tag'])]).toEqual(
+      [0, false, true],
+    )
+    await tick()
+    expect([from.sent, to.missedWrites.size]).toEqual([['tag'], 0])
+  })
+})
+
+describe('more hints than a node may have', () => {
+  it('are reported, so that some are removed', () => {
+    const { node, missedWrites, add } = setUp()
+    node.onOverflow.mockImplementation(() => missedWrites.remove(missedWrites.list()[0]!))
+    add('tag', { marker: 'tag' })
+    for (let i = 1; i < MAX_MISSED_WRITES; i++) add(`k${i}`)
+    expect(node.onOverflow).not.toHaveBeenCalled()
+    add('one more')
+    expect([missedWrites.size, missedWrites.concern(undefined, ['tag'])]).toEqual([MAX_MISSED_WRITES, false])
+  })
+
+  it('call an overflow repeated until a delivery has succeeded', async () => {
+    const { node, missedWrites, add, deliver } = setUp()
+    node.isUp = false
+    node.onOverflow.mockImplementation(() => missedWrites.remove(missedWrites.list().at(-1)!))
+    const overflow = async (error?: CacheError) => {
+      for (let i = 0; i <= MAX_MISSED_WRITES; i++) add(`k${i}`, {}, error)
+      await deliver()
+    }
+    await overflow(errorWith('ECONNREFUSED'))
+    await overflow()
+    await overflow()
+    expect(node.onOverflow.mock.calls).toEqual([[false], [true], [false]])
+  })
+
+  it('stay bounded if nobody makes room', () => {
+    const { missedWrites, add } = setUp()
+    for (let i = 0; i < MAX_MISSED_WRITES + 10; i++) add(`prefix ${i}`, { concerns: () => false })
+    expect(missedWrites.size).toBe(MAX_MISSED_WRITES)
+  })
+
+  it('are replaced by a write of many steps, which holds up no other write', async () => {
+    const { missedWrites, sent, add, deliver } = setUp()
+    missedWrites.add({
+      id: 'walk',
+      concerns: () => true,
+      send: async () => void sent.push('step'),
+      get isUnfinished() {
+        return sent.length < 4
+      },
+    })
+    add('logout')
+    await deliver()
+    expect([sent, missedWrites.size]).toEqual([['step', 'logout', 'step', 'step'], 0])
+  })
+})

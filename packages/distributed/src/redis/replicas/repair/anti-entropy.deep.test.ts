@@ -1,0 +1,169 @@
+import { describe, expect, it, vi } from 'vitest'
+import { storeOf } from '#kit/clients/cache-files.js'
+import { logCommands } from '#kit/clients/command-log.js'
+import { openCacheWithFixedIds } from '#kit/clients/open-cache.js'
+import { FaultProxy, type LinkFault } from '#kit/faults/fault-proxy.js'
+import { requireRedis, startRedisServer } from '#kit/servers/redis-server.js'
+import { command } from '#kit/servers/redis-topologies.js'
+import { startNodes } from '#kit/servers/started-nodes.js'
+import type { DistributedCache } from '../../cache/distributed-cache.js'
+import type { RedisStore } from '../../store/redis-store.js'
+import { stringsOf, textOf } from '../../transport/reply.js'
+import { requestResync } from '../missed-write-notes/resync.js'
+import type { ReplicaSet } from '../replica-set.js'
+
+type Server = { readonly port: number }
+type Cache = DistributedCache<unknown>
+
+const SOON = { timeout: 60_000, interval: 20 }
+/** Too long for a header read to return it in full. */
+const VALUE = 'x'.repeat(400)
+
+const startRedis = (length: number): Promise<Server[]> => Promise.all(Array.from({ length }, () => startRedisServer()))
+const namesOf = (length: number): string[] => Array.from({ length }, (_, index) => `entry${index}`)
+const replicasOf = (cache: Cache): ReplicaSet => (storeOf(cache) as RedisStore).replicas
+
+function open(servers: readonly Server[], replicationFactor = servers.length): Cache {
+  const options = { replicationFactor, writeQuorum: replicationFactor, operationTimeout: 30, compression: false }
+  const cache = openCacheWithFixedIds(servers, { ...options, defaultTtl: '1d' })
+  cache.on('error', () => undefined)
+  return cache
+}
+
+async function fill(cache: Cache, names: readonly string[]): Promise<Cache> {
+  // If the first write overtook a restart check, the server that's still empty would get a resync of its own.
+  await Promise.all(replicasOf(cache).all.map((server) => server.restartCheck.run()))
+  await cache.setMany(names.map((name) => [name, VALUE] as const))
+  return cache
+}
+
+/** Resyncs the last server, as after a restart. */
+async function resync(cache: Cache): Promise<void> {
+  const replicas = replicasOf(cache)
+  const { settledAt } = replicas.notes
+  expect(await requestResync(replicas, replicas.all.at(-1)!)).toBeUndefined()
+  await vi.waitFor(async () => {
+    await replicas.notes.pollNow()
+    expect(replicas.notes.settledAt).toBeGreaterThan(settledAt)
+    expect(replicas.notes.restarts).toEqual([])
+  }, SOON)
+}
+
+/** Lists the Redis keys of a server's entries, in scan order. */
+async function entriesOn(server: Server): Promise<string[]> {
+  const reply = await command(server, 'SCAN', '0', 'MATCH', 'mtaio:entry*', 'COUNT', '100000')
+  return stringsOf((reply as Parameters<typeof stringsOf>[0][])[1]!).map(textOf)
+}
+
+/**
+ * Records which entries a client reads from all servers but the last. Counting commands would be flaky, because the
+ * transport repeats slow reads on another connection.
+ */
+function recordReads(cache: Cache): { readonly headers: string[]; readonly values: string[] } {
+  const reads = { headers: [] as string[], values: [] as string[] }
+  for (const server of replicasOf(cache).all.slice(0, -1)) {
+    const read = server.read.bind(server)
+    server.read = (fetch) => {
+      if (fetch.key !== undefined) reads[fetch.headBytes > 0 ? 'headers' : 'values'].push(fetch.key)
+      read(fetch)
+    }
+  }
+  return reads
+}
+
+describe.runIf(requireRedis())('a resync', () => {
+  it.each([2, 3])('reads each lost entry only once with two replicas on %i servers', async (count) => {
+    const servers = await startRedis(count)
+    const target = servers.at(-1)!
+    const cache = await fill(open(servers, 2), namesOf(1000))
+    const lost = (await entriesOn(target)).sort()
+    await command(target, 'DEL', ...lost)
+    const reads = recordReads(cache)
+    await resync(cache)
+    expect((await entriesOn(target)).sort()).toEqual(lost)
+    expect(reads.values.sort()).toEqual(lost)
+    expect(reads.headers).toHaveLength(0)
+  })
+
+  it('reads each value only once per source with three replicas', async () => {
+    const servers = await startRedis(3)
+    const target = servers.at(-1)!
+    const cache = await fill(open(servers), namesOf(100))
+    await command(target, 'DEL', ...(await entriesOn(target)))
+    const reads = recordReads(cache)
+    await resync(cache)
+    expect(await entriesOn(target)).toHaveLength(100)
+    expect(reads.values).toHaveLength(200)
+  })
+
+  it('reads only the missing values after the first page if the server has lost few entries', async () => {
+    const [source, target] = await startRedis(2)
+    const cache = await fill(open([source!, target!]), namesOf(1000))
+    await command(target!, 'DEL', ...namesOf(20).map((name) => `mtaio:${name}`))
+    const reads = recordReads(cache)
+    await resync(cache)
+    expect(await entriesOn(target!)).toHaveLength(1000)
+    expect(reads.values.length).toBeLessThan(320)
+  })
+
+  it('reads at most 2 MiB at a time when large values follow many small ones', async () => {
+    const [first, target] = await startRedis(2)
+    const source = await logCommands(first!)
+    const cache = await fill(open([source, target!]), namesOf(1500))
+    const large = (await entriesOn(first!)).slice(-20)
+    for (const key of large) await cache.set(key.replace('mtaio:', ''), 'x'.repeat(500_000))
+    await command(target!, 'FLUSHALL')
+    await resync(cache)
+    expect(await entriesOn(target!)).toHaveLength(1500)
+    const reads = source.commands.filter(([name]) => name === 'MGET')
+    const largePerRead = reads.map((keys) => keys.filter((key) => large.includes(key)).length)
+    expect(Math.max(...largePerRead)).toBeGreaterThan(0)
+    expect(Math.max(...largePerRead) * 500_000).toBeLessThanOrEqual(2 * 1024 * 1024)
+  })
+
+  describe.each([
+    ['Redis', startRedis],
+    ['embedded servers', startNodes],
+  ])('on %s', (_, start) => {
+    it.each<
+      [
+        string,
+        (cache: Pick<Cache, 'set' | 'delete' | 'deleteByTag' | 'deleteByPrefix' | 'clear'>) => Promise<unknown>,
+        string | undefined,
+      ]
+    >([
+      ['set', (cache) => cache.set('raced', 'new'), 'new'],
+      ['delete', (cache) => cache.delete('raced'), undefined],
+      ['deleteByTag', (cache) => cache.deleteByTag('tag'), undefined],
+      ['deleteByPrefix', (cache) => cache.deleteByPrefix('race'), undefined],
+      ['clear', (cache) => cache.clear(), undefined],
+    ])("doesn't undo another client's %s that overtakes a copy", async (_, change, expected) => {
+      const [source, target] = await start(2)
+      const link = await FaultProxy.open(target!.port)
+      const hold: LinkFault = { what: 'silence', direction: 'requests' }
+      let state: 'filling' | 'resyncing' | 'held' = 'filling'
+      link.refuse = (words) => {
+        if (state !== 'resyncing' || !words.some((word) => word.includes('the old value'))) return undefined
+        state = 'held'
+        link.begin(hold)
+        return undefined
+      }
+      const unrelated = namesOf(20)
+      const cache = await fill(open([source!, link]), unrelated)
+      await cache.namespace('inner').set('raced', 'the old value', { tags: ['tag'] })
+      await command(target!, 'FLUSHALL')
+
+      state = 'resyncing'
+      const resyncing = resync(cache)
+      await vi.waitFor(() => expect(state).toBe('held'), SOON)
+      await change(open([source!, target!]).namespace('inner'))
+      link.end(hold)
+      await resyncing
+
+      // Read only the resynced server, because the other one would hide a stale copy.
+      const reader = open([target!])
+      expect(await reader.namespace('inner').get('raced')).toBe(expected)
+      expect([...(await reader.getMany(unrelated)).values()]).toEqual(unrelated.map(() => VALUE))
+    })
+  })
+})
