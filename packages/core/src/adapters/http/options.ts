@@ -1,7 +1,4 @@
-/** The options, body size limit, and error handling that both HTTP stores share. */
-import type { Cache } from '../../cache.js'
-import { valid } from '../../input/checks.js'
-import { type Report, reportTo } from '../failures.js'
+/** The options that both HTTP stores share. */
 
 /** Options for `HttpCacheStore` and `WebCacheStorage`. */
 export interface HttpStoreOptions {
@@ -12,26 +9,3 @@ export interface HttpStoreOptions {
 }
 
 export const OPTIONS = ['maxEntrySize', 'onError'] as const
-
-/** A cache whose errors are reported instead of thrown. */
-export class GuardedCache {
-  readonly maxSize: number
-  readonly #report: Report
-
-  constructor(
-    readonly cacheOf: () => Cache,
-    { maxEntrySize = 5 * 1024 * 1024, onError }: HttpStoreOptions,
-  ) {
-    this.maxSize = valid(maxEntrySize >= 0, 'maxEntrySize', 'a number of bytes', maxEntrySize)
-    this.#report = reportTo(onError, '@mtaio/core/http')
-  }
-
-  /** Runs a cache operation. If it fails, reports the error and returns `undefined`. */
-  async attempt<R>(run: (cache: Cache) => Promise<R>): Promise<R | undefined> {
-    try {
-      return await run(this.cacheOf())
-    } catch (error) {
-      return this.#report(error)
-    }
-  }
-}
