@@ -11,6 +11,7 @@
 import type { CacheError } from '@mtaio/exceptions'
 import { KeySpace } from '../format/keys.js'
 import { makeVersion, NO_VERSION, newest, type Version } from '../format/version.js'
+import { sendInBackground } from '../per-server/commands/send-in-background.js'
 import type { Write } from '../per-server/format.js'
 import type { Replica } from '../per-server/replica.js'
 import type { ReplicaSet } from '../replicas/replica-set.js'
@@ -30,7 +31,6 @@ import {
   renewGuard,
   renewServerState,
   type ServerState,
-  sendInBackground,
 } from './stored-state.js'
 import { hasOldValue } from './survey.js'
 

@@ -17,13 +17,13 @@ import { endOfText, hasVersion, textAt, VERSION_AT } from '../format/envelope.js
 import { escapeGlob, type KeySpace } from '../format/keys.js'
 import type { Marker } from '../format/marker.js'
 import { compareVersions, copyVersion, NO_VERSION, newest, VERSION_BYTES, type Version } from '../format/version.js'
+import { sendInBackground } from '../per-server/commands/send-in-background.js'
 import type { RemoteServer } from '../per-server/remote-server.js'
 import type { SlotStrategyChoice } from '../per-server/slot-strategy.js'
 import { isTransient } from '../transport/errors.js'
 import { decodeEnvelope, isEnvelope } from './format-1-envelope.js'
 import { bucketOf, markerOf, pathsOf } from './format-1-timestamps.js'
 import { oldLayoutOf } from './old-layout.js'
-import { sendInBackground } from './stored-state.js'
 
 interface PrefixRule {
   readonly prefix: string

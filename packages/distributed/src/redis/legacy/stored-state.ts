@@ -7,10 +7,12 @@
  *                        survey it holds the progress: `surveying 500 <cursor>`
  *   mtaio#//invalidated  about when the last invalidation was that wrote no timestamp, ms since the epoch; 0 if there was none
  */
+
 import type { CacheError } from '@mtaio/exceptions'
 import { formatKeyOf } from '../format/keys.js'
-import type { Answer, RemoteServer } from '../per-server/remote-server.js'
-import { type Command, type Reply, textOf } from '../transport/reply.js'
+import { sendInBackground } from '../per-server/commands/send-in-background.js'
+import type { RemoteServer } from '../per-server/remote-server.js'
+import { type Reply, textOf } from '../transport/reply.js'
 import { decodeTimestamp, latestKeyOf, Origin, originOf, presenceKeyOf } from './format-1-timestamps.js'
 
 export type FormatState = 'current' | 'mixed' | 'migrating'
@@ -134,11 +136,6 @@ export function writeSurveyProgress(
 function progressIn(value: Reply | undefined): SurveyProgress | undefined {
   const match = /^surveying (\d+) (.+)$/.exec(textOf(value))
   return match === null ? undefined : { entriesLeft: Number(match[1]), cursor: match[2]! }
-}
-
-/** Sends a command that keeps no process alive. */
-export function sendInBackground(node: RemoteServer, command: Command): Promise<Answer> {
-  return node.request(command, { deadline: node.probeDeadline, background: true })
 }
 
 function invalidatedKeyOf(root: string): string {
