@@ -1,7 +1,9 @@
 /** Namespace and TTL helpers that the adapters share. */
 import { CacheConfigError } from '@mtaio/exceptions'
 import type { Cache, SetOptions } from '../cache.js'
-import { checkKnownOptions, invalid, type Listed, quoted } from '../input/checks.js'
+import { quoted } from '../input/display.js'
+import { invalid } from '../input/invalid.js'
+import { checkKnownOptions, type Listed } from '../input/option-checks.js'
 import { findNamespace } from '../interop/namespaces.js'
 import { openOriginals } from '../interop/originals.js'
 

@@ -2,7 +2,7 @@
  * Helpers that await only when necessary, so that an operation stays synchronous if its hooks, validators, and backend
  * are.
  */
-import { isPromise } from '../input/checks.js'
+import { isPromise } from '../input/predicates.js'
 
 export type MaybePromise<V> = V | Promise<V>
 

@@ -1,5 +1,8 @@
 /** Validates the `tables` option and converts its table names to SQL identifiers. */
-import { invalid, isRecord, isText, quoted, valid } from '../input/checks.js'
+
+import { quoted } from '../input/display.js'
+import { invalid, valid } from '../input/invalid.js'
+import { isRecord, isText } from '../input/predicates.js'
 
 /**
  * Maps each table name to the columns that `follower.rows` can filter by, such as `{ users: ['id'] }`.

@@ -1,7 +1,7 @@
 /** Renews a lock while the `withLock` callback runs, and notifies the holder if the lock may be lost. */
 import { CacheLockError } from '@mtaio/exceptions'
 import type { CancelTimer, Clock } from '../async/clock.js'
-import { isPromise } from '../input/checks.js'
+import { isPromise } from '../input/predicates.js'
 import type { Lock } from './lock.js'
 
 /**

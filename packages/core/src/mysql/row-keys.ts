@@ -9,7 +9,7 @@
  */
 import { CacheKeyError } from '@mtaio/exceptions'
 import { decimalOf, hexOf, matching, textOf, uuidOf } from '../cdc/values.js'
-import { invalid } from '../input/checks.js'
+import { invalid } from '../input/invalid.js'
 import { Bytes } from './binlog/bytes.js'
 import type { Cell } from './binlog/rows.js'
 

@@ -6,7 +6,7 @@
  */
 import { CacheConfigError } from '@mtaio/exceptions'
 import { partsOf, type Table } from '../cdc/tables.js'
-import { quoted } from '../input/checks.js'
+import { quoted } from '../input/display.js'
 import type { Queryable } from './connection.js'
 import { type Definition, readDefinition } from './definition.js'
 import { identifierOf, type TableName, tableNameOf } from './names.js'

@@ -1,7 +1,7 @@
 /** A fast path for the two options that most calls pass. It must return and throw exactly what `assignOptions` would. */
 import type { Duration } from '../cache.js'
-import { tagsOf } from '../input/checks.js'
 import { parseDuration } from '../input/duration.js'
+import { tagsOf } from '../input/entry-checks.js'
 
 interface TtlAndTags {
   readonly ttlMs: number | undefined

@@ -7,7 +7,7 @@
  */
 import { CacheKeyError } from '@mtaio/exceptions'
 import { decimalOf, hexOf, matching, textOf, uuidOf } from '../cdc/values.js'
-import { invalid } from '../input/checks.js'
+import { invalid } from '../input/invalid.js'
 
 /** The families of column types, as `mtaio.spellings` names them. */
 export type ColumnTypeFamily = 'integer' | 'numeric' | 'text' | 'bpchar' | 'citext' | 'uuid' | 'bool' | 'date' | 'bytea'

@@ -5,7 +5,7 @@
 import { CacheConfigError } from '@mtaio/exceptions'
 import type { Follower } from '../cdc/follow.js'
 import type { FollowedTables } from '../cdc/tables.js'
-import { checkOptions } from '../input/checks.js'
+import { checkOptions } from '../input/option-checks.js'
 import { namespaceOf } from '../interop/namespaces.js'
 import { accessOf, type FollowerAccess } from '../postgres/access.js'
 import { CacheabilityAnalyzer } from './analyses.js'

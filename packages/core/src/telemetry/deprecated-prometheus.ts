@@ -1,7 +1,7 @@
 /** Deprecated exports of `@mtaio/core/prometheus`. */
 import { CacheConfigError } from '@mtaio/exceptions'
 import { Counter, Gauge, type Registry } from 'prom-client'
-import { quoted } from '../input/checks.js'
+import { quoted } from '../input/display.js'
 import { type Measure, type Measured, type Named, readingsOf } from './deprecated-metrics.js'
 
 /** The caches of each metric that `collect` has registered. */

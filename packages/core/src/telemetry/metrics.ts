@@ -1,6 +1,8 @@
 /** The metric definitions that the OpenTelemetry and Prometheus integrations share. */
 import type { CacheEvents, CacheStats } from '../cache.js'
-import { checkKnownOptions, invalid, isRecord, type Listed } from '../input/checks.js'
+import { invalid } from '../input/invalid.js'
+import { checkKnownOptions, type Listed } from '../input/option-checks.js'
+import { isRecord } from '../input/predicates.js'
 
 /** The methods needed to collect metrics from a cache. Every local or shared `Cache` has them. */
 export interface MeasuredCache {

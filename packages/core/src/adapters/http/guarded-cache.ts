@@ -1,6 +1,6 @@
 /** The body size limit and error handling that both HTTP stores share. */
 import type { Cache } from '../../cache.js'
-import { valid } from '../../input/checks.js'
+import { valid } from '../../input/invalid.js'
 import { type Report, reportTo } from '../failures.js'
 import type { HttpStoreOptions } from './options.js'
 

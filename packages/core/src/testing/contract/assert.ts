@@ -1,6 +1,6 @@
 /** Assertions and helpers that keep the conformance suite independent of any test runner. */
 import type { Cache, LoadContext } from '../../cache.js'
-import { quoted } from '../../input/checks.js'
+import { quoted } from '../../input/display.js'
 import { isError, typeTagOf } from '../../input/realms.js'
 
 type ErrorType = abstract new (...args: never[]) => Error

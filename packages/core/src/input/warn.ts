@@ -1,0 +1,15 @@
+/** Emits each kind of warning once. */
+import { emitWarning } from '#runtime'
+
+const warned = new Set<string>()
+
+/** Emits a process warning, or a console warning in runtimes without them, once per `kind`. Never throws. */
+export function warn(kind: string, text: string): void {
+  if (warned.has(kind)) return
+  warned.add(kind)
+  try {
+    emitWarning(text)
+  } catch {
+    // If emitting the warning fails, there's nowhere left to report it.
+  }
+}
