@@ -212,7 +212,7 @@ describe('each rule can fail', () => {
         `a store with ${code}`,
         rules.oldFormats,
         { 'packages/distributed/src/redis/store/a.ts': code },
-        /only redis\/legacy asks/,
+        /only format negotiation asks/,
       ],
     ),
     [

@@ -35,6 +35,8 @@ const LAYERS = [
   'sqlite',
   'redis/cache',
   'redis/store',
+  'redis/migrate',
+  'redis/negotiation',
   'redis/legacy',
   'redis/slot-strategies',
   'redis/replicas',
@@ -59,6 +61,8 @@ const KNOW_TOPOLOGIES = ['redis/transport', 'cli']
 /** Above the transport: the one file that asks whether there are hash slots, and the one that asks for the slot of a key. */
 const CHOOSES_STRATEGY = `${DISTRIBUTED}redis/slot-strategies/choose-strategy.ts`
 const KNOWS_SLOTS = `${DISTRIBUTED}redis/slot-strategies/slots.ts`
+/** The folders that know that there's more than one record format. */
+const KNOW_OLD_FORMATS = ['redis/migrate', 'redis/negotiation', 'redis/legacy']
 /** The members of `FormatSource`. None of them tells which formats a cache holds. */
 const FORMAT_SOURCE = /\.(current|check|whenChecked|refresh|refreshNow|hasChangedSince|beforeJudging)$/
 /** The one file of core that knows a runtime: `#runtime` under the conditions of package.json. */
@@ -184,16 +188,18 @@ export const topology: Rule = (graph) => {
 /** Old formats stay behind `RecordFormat`. The Redis store constructs their `FormatSource`, and asks it nothing beyond that interface. */
 export const oldFormats: Rule = (graph) => {
   const isOutside = (path: string): boolean =>
-    path.startsWith(`${DISTRIBUTED}redis/`) && roomOf(path) !== 'redis/legacy'
+    path.startsWith(`${DISTRIBUTED}redis/`) && !KNOW_OLD_FORMATS.includes(roomOf(path))
   const imports = each(graph, ({ path }, imported) => {
-    if (!isOutside(path) || !imported.startsWith(`${DISTRIBUTED}redis/legacy/`)) return undefined
+    if (!isOutside(path) || !KNOW_OLD_FORMATS.includes(roomOf(imported))) return undefined
     const isChoice = path.endsWith('/redis/store/redis-store.ts') && imported.endsWith('/key-space-format.ts')
     return isChoice ? undefined : 'old formats stay behind RecordFormat'
   })
   const isQuestion = (name: string): boolean =>
     /\.(hasFormat\d|isMixed)$/.test(name) || (name.startsWith('formats.') && !FORMAT_SOURCE.test(name))
   const questions = [...graph.values()].flatMap(({ path, members }) =>
-    isOutside(path) ? [...members].filter(isQuestion).map((name) => `${path}: only redis/legacy asks ${name}`) : [],
+    isOutside(path)
+      ? [...members].filter(isQuestion).map((name) => `${path}: only format negotiation asks ${name}`)
+      : [],
   )
   return [...imports, ...questions]
 }

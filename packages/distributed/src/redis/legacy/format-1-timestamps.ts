@@ -32,7 +32,7 @@ export const Origin = {
   mixed: 1,
   /** A client that does not know yet whether the key space is mixed. */
   provisional: 2,
-  /** The client that has made the key space mixed: see `detection.ts`. */
+  /** The client that has made the key space mixed: see `../negotiation/detection.ts`. */
   floor: 3,
 } as const
 export type Origin = (typeof Origin)[keyof typeof Origin]

@@ -10,6 +10,25 @@ import { KeySpace } from '../format/keys.js'
 import type { Marker, Markers } from '../format/marker.js'
 import { keysOf, type MarkerGroup, NO_MARKERS, Opcode } from '../format/script-arguments.js'
 import { compareVersions, NO_VERSION, newest, type Version } from '../format/version.js'
+import type { Format0Registers } from '../legacy/format-0-registers.js'
+import { decodeOldRecord, encodeFormat1, type OldRecord } from '../legacy/format-1-entries.js'
+import { FORMAT_1 } from '../legacy/format-1-envelope.js'
+import {
+  bucketKeyOf,
+  clearedKeysOf,
+  decodeTimestamp,
+  loadsKeyOf,
+  markerOf,
+  Origin,
+  originOf,
+} from '../legacy/format-1-timestamps.js'
+import {
+  applyFormat1,
+  incrementFormat1,
+  newestTimestamp,
+  type OldServers,
+  withTimestamps,
+} from '../legacy/format-1-writes.js'
 import {
   type Applied,
   type ApplyOptions,
@@ -24,19 +43,6 @@ import { Format2 } from '../per-server/format-2.js'
 import type { InvalidationFormat } from '../per-server/invalidation-format.js'
 import type { RemoteServer } from '../per-server/remote-server.js'
 import type { SlotStrategyChoice } from '../per-server/slot-strategy.js'
-import type { Format0Registers } from './format-0-registers.js'
-import { decodeOldRecord, encodeFormat1, type OldRecord } from './format-1-entries.js'
-import { FORMAT_1 } from './format-1-envelope.js'
-import {
-  bucketKeyOf,
-  clearedKeysOf,
-  decodeTimestamp,
-  loadsKeyOf,
-  markerOf,
-  Origin,
-  originOf,
-} from './format-1-timestamps.js'
-import { applyFormat1, incrementFormat1, newestTimestamp, type OldServers, withTimestamps } from './format-1-writes.js'
 
 export interface MixedFormatDependencies {
   readonly root: string

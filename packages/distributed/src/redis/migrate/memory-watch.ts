@@ -3,7 +3,7 @@
  * entries to make room, and each marker that it drops takes more entries with it. Under `noeviction` the writes fail instead.
  */
 import { CacheConfigError } from '@mtaio/exceptions'
-import type { Replica } from '../../per-server/replica.js'
+import type { Replica } from '../per-server/replica.js'
 import type { MigrationRun } from './run.js'
 
 const MIB = 1024 * 1024

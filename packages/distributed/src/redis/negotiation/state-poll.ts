@@ -1,10 +1,10 @@
 /** Keeps this client's knowledge of the state recent enough. Calls trigger the poll instead of a timer, so an idle client sends nothing. */
 import { LONG_AGO } from '@mtaio/core/engine'
+import { MAX_CURRENT_AGE, MAX_STATE_AGE, STATE_TIMEOUT } from '../format/state-limits.js'
+import { oldLayoutOf } from '../legacy/old-layout.js'
 import type { Replica } from '../per-server/replica.js'
 import type { ReplicaSet } from '../replicas/replica-set.js'
 import type { AgreedState } from './agreed-state.js'
-import { MAX_CURRENT_AGE, MAX_STATE_AGE, STATE_TIMEOUT } from './limits.js'
-import { oldLayoutOf } from './old-layout.js'
 
 export class StatePoll {
   /** When the last finished poll began, by `ClusterClock.elapsed`. */
