@@ -24,7 +24,7 @@ import {
   type Write,
   type WriteOutcome,
 } from '../per-server/format.js'
-import type { Answer, RemoteServer } from '../per-server/remote-server.js'
+import type { CommandResult, RemoteServer } from '../per-server/remote-server.js'
 import { isLuaRefusal } from '../per-server/script-runner.js'
 import { unexpectedReplyError } from '../transport/errors.js'
 import type { Reply } from '../transport/reply.js'
@@ -174,7 +174,7 @@ async function compareTimestamps(
   options: SendOptions,
   keysFor: (write: Write) => readonly string[],
 ): Promise<Applied> {
-  const answers = new Map<string, Promise<Answer>>()
+  const answers = new Map<string, Promise<CommandResult>>()
   const found = await Promise.all(writes.map((write) => newestTimestamp(node, keysFor(write), options, answers)))
   const outcomes: WriteOutcome[] = []
   for (const [i, timestamp] of found.entries()) {
@@ -190,7 +190,7 @@ export async function newestTimestamp(
   node: RemoteServer,
   keys: readonly string[],
   { deadline }: Pick<SendOptions, 'deadline'>,
-  answers = new Map<string, Promise<Answer>>(),
+  answers = new Map<string, Promise<CommandResult>>(),
 ): Promise<Version | undefined | Failure> {
   for (const key of keys) if (!answers.has(key)) answers.set(key, node.request(['GET', key], { deadline }))
   let found: Version | undefined

@@ -8,7 +8,7 @@
 import { FIND_LONGER } from '../format/size-script.js'
 import { isTransient } from '../transport/errors.js'
 import type { Command } from '../transport/reply.js'
-import type { Answer, RemoteServer } from './remote-server.js'
+import type { CommandResult, RemoteServer } from './remote-server.js'
 
 /**
  * Record sizes are rounded up to one of these limits, in bytes. Each further limit costs a round trip, and is tested
@@ -63,7 +63,7 @@ export class RecordSizes {
    * Sends the commands and resolves to their results, or to `undefined` as soon as the server is marked down for not
    * responding.
    */
-  async #send(commands: readonly Command[], deadline: number): Promise<Answer[] | undefined> {
+  async #send(commands: readonly Command[], deadline: number): Promise<CommandResult[] | undefined> {
     const { server } = this
     const answers = await server.untilDown((onSlow) =>
       Promise.all(commands.map((command) => server.request(command, { deadline }, onSlow))),

@@ -11,7 +11,7 @@ import {
   valuesIn,
 } from '../per-server/commands/fetch.js'
 import type { RecordFormat } from '../per-server/format.js'
-import type { Answer, RemoteServer } from '../per-server/remote-server.js'
+import type { CommandResult, RemoteServer } from '../per-server/remote-server.js'
 import type { Slots } from './slots.js'
 
 interface FetchSource {
@@ -21,7 +21,7 @@ interface FetchSource {
 }
 
 export function fetchBySlot(source: FetchSource, fetches: readonly Fetch[], deliver: Deliver): void {
-  const shared = new Map<string, Promise<Answer>>()
+  const shared = new Map<string, Promise<CommandResult>>()
   // While a slot is migrating, its keys may be split across two servers, so retry `TRYAGAIN` errors with one command
   // per key.
   const deliverOrSplit: Deliver = (fetch, outcome) => {
@@ -41,7 +41,7 @@ export function fetchBySlot(source: FetchSource, fetches: readonly Fetch[], deli
 function fetchOne(
   { server, format, slots }: FetchSource,
   fetch: Fetch,
-  shared: Map<string, Promise<Answer>> | undefined,
+  shared: Map<string, Promise<CommandResult>> | undefined,
   deliver: Deliver,
 ): void {
   const { key, headBytes, markerKeys, moreKeys, deadline } = fetch
@@ -51,7 +51,7 @@ function fetchOne(
     return fetchTogether(server, format, [fetch], deliver)
   }
   const far = [...markerKeys.filter((marker) => !near.includes(marker)), ...moreKeys]
-  const readFar = (marker: string): Promise<Answer> => {
+  const readFar = (marker: string): Promise<CommandResult> => {
     const answer = shared?.get(marker) ?? server.request(['MGET', marker], { deadline })
     shared?.set(marker, answer)
     return answer
@@ -62,7 +62,7 @@ function fetchOne(
     nearKeys.length > 0 ? server.request(['MGET', ...nearKeys], { deadline, isSplittable: true }) : { reply: [] },
     Promise.all(far.map(readFar)),
   ] as const
-  void Promise.all(answers).then(([head, nearAnswer, farAnswers]: [Header, Answer, Answer[]]) => {
+  void Promise.all(answers).then(([head, nearAnswer, farAnswers]: [Header, CommandResult, CommandResult[]]) => {
     if (head instanceof Error) return deliver(fetch, head)
     const values = nearAnswer.error ?? valuesIn(server, nearAnswer.reply, nearKeys.length)
     if (values instanceof Error) return deliver(fetch, values)
