@@ -140,3 +140,16 @@ describe.runIf(requireRedis())('compareAndSet on one Redis server', () => {
     )
   })
 })
+
+it.each(['saved', 'read'])(
+  "sees another process's login immediately, despite a near cache that %s the session",
+  async (how) => {
+    const connect = await startBackend('SQLite', { nearCache: true })
+    const [first, second] = [clientOf(connect()), clientOf(connect())]
+    await (how === 'saved' ? first : second).set('id', sessionOf('0', HOUR, {}))
+    for (let generation = 0; generation < 20; generation++) {
+      expect((await first.get('id')).__fastifySessionMetadata).toEqual({ generation: `${generation}` })
+      expect(await second.save(`${generation}`, sessionOf(`${generation + 1}`, HOUR, {}))).toBe('saved')
+    }
+  },
+)
