@@ -91,7 +91,7 @@ async function openMikroOrm(driver: string, app: Deployment, database = 'shop'):
     ? { dbName: join(folder, database) }
     : { clientUrl: postgres!.url(database) }
   const rest = { ...location, entities: [User], contextName: database }
-  const orm = await app.run(recipe('MikroORM.init', database), { MikroORM, rest }, { '@mikro-orm/core': library })
+  const orm = await app.run(recipe('MikroORM.init', database), { MikroORM, rest }, { '@mikro-orm/libsql': library })
   onTestFinished(() => orm.close())
   const usersOf = (em: any): Users => ({
     find: (where = {}, id) => em.find(User, where, { cache: id ? [id, HOUR] : HOUR, disableIdentityMap: true }),
@@ -113,6 +113,11 @@ async function openMikroOrm(driver: string, app: Deployment, database = 'shop'):
           await orm.em.begin()
           await work(usersOf(orm.em)).finally(() => orm.em.rollback())
         }),
+      async (work) => {
+        const em = orm.em.fork()
+        await em.begin()
+        await work(usersOf(em)).finally(() => em.rollback())
+      },
     ],
     remove: (id) => orm.em.fork().clearCache(id),
     clear: () => results.clear(),
