@@ -1,6 +1,6 @@
 /**
- * `node scripts/adapters-page.mjs`: measures the adapters and puts the table into the README beside them: what they add
- * to a bundle, and the tests that they pass over each kind of cache.
+ * `node scripts/adapters-page.mjs` regenerates the table in the adapters' README. It measures how much each adapter
+ * adds to a bundle, and which tests it passes on each kind of cache.
  */
 import { execFileSync } from 'node:child_process'
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'

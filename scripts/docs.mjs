@@ -1,4 +1,4 @@
-/** `npm run docs` builds the documentation site, `npm run docs -- dev` serves it while it is written. */
+/** `npm run docs` builds the documentation site, and `npm run docs -- dev` starts its development server. */
 import { become, pnpm, prepare } from './lib/run.mjs'
 
 await prepare()

@@ -1,7 +1,9 @@
 /**
- * `npm run bench -- attack`: how slow a cache gets with keys that were chosen to collide (hash flooding). Times are
- * multiples of those of ordinary keys, beside a `Map`. Fails if one exceeds `BOUND`. Runs on this Node and on two whose
- * `Map` can be flooded by strings of digits; `--node VERSION` runs on that one alone.
+ * `npm run bench -- attack` measures how much deliberately colliding keys (hash flooding) slow down the cache, compared
+ * with a `Map`. Times are relative to ordinary keys, and the run fails if one exceeds `BOUND`.
+ *
+ * It runs on the current Node.js and on two versions whose `Map` can be flooded with numeric strings. Pass
+ * `--node VERSION` to run on only that version.
  */
 import { spawnSync } from 'node:child_process'
 import { fileURLToPath } from 'node:url'

@@ -1,4 +1,4 @@
-/** Runs probes on libraries, each in a process of its own, so that none can break another. */
+/** Runs behavior probes in separate processes, so that one library can't break another. */
 import { execFile } from 'node:child_process'
 
 /** How long a process may take. */

@@ -1,4 +1,4 @@
-/** Time that stands still until it is moved: the clocks and timers of the process, replaced before a library is read. */
+/** Replaces the process's clocks and timers with manually advanced ones. Install them before importing a library. */
 import type { Clock } from '@mtaio/core'
 import { ManualClock } from '@mtaio/core/testing'
 

@@ -1,6 +1,6 @@
 /**
- * A library behind the calls that probes need. Calls that the library lacks are left out, and so are the probes that need
- * them. Adapters only forward, with the library's default settings.
+ * The interface through which probes call a cache library. If a library lacks a method, the probes that need it are
+ * skipped. Adapters only forward calls, and use the library's default settings.
  */
 import type { FakeTime } from './fake-time.js'
 

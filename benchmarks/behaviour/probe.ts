@@ -1,4 +1,4 @@
-/** The form of probes, and their common parts. */
+/** The type and shared helpers for probes. A probe is a small experiment that reveals one behavior of a library. */
 import type { FakeTime } from './fake-time.js'
 import type { Library, Subject } from './library.js'
 

@@ -1,4 +1,4 @@
-/** The answers as a table: a row for each probe, a column for each library. */
+/** Formats the probe results as a table, with one row per probe and one column per library. */
 import { type Align, markdownTable } from '../report/markdown-table.js'
 
 export interface Column {

@@ -1,6 +1,6 @@
 /**
- * The process of one library: `node worker.js <library> <probe>,…`. Writes a line of `{"cell": …}` for each probe, then
- * ends; but where the question is whether it ends by itself, it is left to do so.
+ * Runs probes on one library: `node worker.js <library> <probe>,…`. It prints a `{"cell": …}` line for each probe and
+ * then forces an exit, unless the probe tests whether the process exits on its own.
  */
 import { writeSync } from 'node:fs'
 import { fakeTime } from './fake-time.js'

@@ -1,4 +1,4 @@
-/** The customers of one shop, with their cookies. One who finds their session gone logs in again. */
+/** Simulates the shop's customers and their cookies. A customer whose session is lost logs in again. */
 import { Agent, type RequestOptions, request } from 'node:http'
 import type { Price, Visit } from './tally.js'
 

@@ -1,4 +1,4 @@
-/** The troubles that a shop is put through. */
+/** The incidents that the drill puts the shop through, such as a Redis restart or a traffic burst. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { infoOf } from '../measure/server-info.js'
 import { command, type RedisServer, startRedisServer } from '../test-support.js'

@@ -1,4 +1,4 @@
-/** What a run measured, as it is kept in `results/drill.json`, and as a table. */
+/** Types and table formatting for the results stored in `results/drill.json`. */
 import { markdownTable } from '../report/markdown-table.js'
 import { count } from '../report/numbers.js'
 import type { Outcome } from './trial.js'

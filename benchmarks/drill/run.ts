@@ -1,4 +1,4 @@
-/** `npm run bench -- drill`: a whole shop is put through troubles, with mtaio and with two other caches. */
+/** `npm run bench -- drill` runs a complete shop through incidents, comparing mtaio with two other caches. */
 import { cpus } from 'node:os'
 import { benchmarkCommand, hasDefaultOptions, positiveInteger, someOf } from '../measure/command-line.js'
 import { saveResult } from '../measure/result-file.js'

@@ -1,4 +1,6 @@
-/** The shop's routes. Each request passes a rate limit and needs a session, and each answer lists the prices that it shows. */
+/**
+ * The shop's routes. Requests are rate limited and need a session, and each response lists the prices that it shows.
+ */
 import { promisify } from 'node:util'
 import express, { type ErrorRequestHandler, type Express } from 'express'
 import { rateLimit } from 'express-rate-limit'

@@ -6,7 +6,7 @@ const [TROUBLE_ENDED, DEADLINE] = [6000, 24_000]
 
 const visit = (began: number, price = 11) => ({ began, ended: began + 10, prices: [{ id: 1, price }] })
 
-it('calls a price stale only if the request began after the grace of a later change', () => {
+it("counts a price as stale only if the request started after a newer price's grace period", () => {
   const tally = new Tally(GRACE_MS)
   tally.addChange({ id: 1, price: 11 }, 7000)
   tally.addChange({ id: 2, price: 99 }, 0)
@@ -14,7 +14,7 @@ it('calls a price stale only if the request began after the grace of a later cha
   expect(tally.count(TROUBLE_ENDED, DEADLINE)).toMatchObject({ requests: 4, stale: 1, secondsToRecover: 2.5 })
 })
 
-it('counts a shop as recovered after its last failed or slow request, unless those go on to the end', () => {
+it('measures recovery up to the last failed or slow request, and reports none if failures persist', () => {
   const tally = new Tally(GRACE_MS)
   const count = () => tally.count(TROUBLE_ENDED, DEADLINE)
   tally.addVisit({ ...visit(1000), ended: 11_000, failure: 'no answer' })

@@ -1,4 +1,4 @@
-/** Judges what customers got. It is told the times, in ms, and reads no clock. */
+/** Counts failed, slow, and stale responses. The caller supplies all times, in milliseconds. */
 import type { Product } from './database.js'
 
 export type Price = Pick<Product, 'id' | 'price'>

@@ -1,4 +1,7 @@
-/** One shop in one event. It has a process, a Redis server and a database of its own, so that trials can run side by side. */
+/**
+ * Runs one shop through one incident. Each trial has its own process, Redis server, and database, so that trials can
+ * run concurrently.
+ */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { postgresSetup } from '@mtaio/core/postgres'
 import { seededRandom } from '../measure/random.js'

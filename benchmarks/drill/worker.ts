@@ -1,4 +1,4 @@
-/** The process of one shop. */
+/** The worker process that serves one shop. */
 import { once } from 'node:events'
 import type { AddressInfo } from 'node:net'
 import { serve } from '../measure/worker-process.js'

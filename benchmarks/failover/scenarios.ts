@@ -1,4 +1,4 @@
-/** What happens to a Redis Cluster, or to a master under Sentinels, while clients use it. */
+/** The resharding and failover scenarios for Redis Cluster and Sentinel. */
 import type { DistributedCacheOptions } from '@mtaio/distributed'
 import { Redis } from 'ioredis'
 import { infoOf, type Server } from '../measure/server-info.js'

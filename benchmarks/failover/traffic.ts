@@ -1,4 +1,4 @@
-/** The calls of an application, at a steady rate: callers keep arriving while earlier ones wait, as requests do. */
+/** Generates cache calls at a steady rate. Like real requests, new calls don't wait for earlier ones to finish. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type RecordedClient, recordGetOrSet, type SeededRandom } from '../faults/history.js'
 

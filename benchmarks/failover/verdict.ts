@@ -1,4 +1,4 @@
-/** Judges recorded calls with the checker of the simulation. */
+/** Finds incorrect reads in the recorded calls, using the simulator's checker. */
 import { type Call, INVALIDATION_TTL, staleReads, type Violation } from '../faults/history.js'
 import { tagsOf } from './traffic.js'
 

@@ -1,4 +1,4 @@
-/** The faults of one round and their times, drawn from a seed within the limits of its attack. */
+/** Generates one round's failure schedule from a seed, within the limits of the round's attack type. */
 
 import type { SeededRandom } from './history.js'
 import type { Engine } from './member.js'

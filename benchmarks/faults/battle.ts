@@ -1,4 +1,4 @@
-/** Starts and ends the faults of one round on the members of a cluster. */
+/** Injects one round's scheduled failures into the servers, and ends each one on time. */
 import { sleep } from './load.js'
 import type { Member } from './member.js'
 import type { TimedTrouble } from './trouble.js'

@@ -1,4 +1,4 @@
-/** Rounds over one cluster of real processes, profiles and attacks in turn, until time is up. */
+/** Runs fault injection rounds on one set of real servers, cycling through profiles and attacks until time runs out. */
 
 import { SeededRandom } from './history.js'
 import { type Engine, Member } from './member.js'

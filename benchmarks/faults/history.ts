@@ -1,4 +1,4 @@
-/** The checkers of the simulation, its randomness, and the limits that the cache states. */
+/** Re-exports the simulator's checkers and random number generator, and the cache's time limits. */
 export { INVALIDATION_TTL } from '../../packages/distributed/src/redis/format/marker.js'
 export { MAX_STALENESS } from '../../packages/distributed/src/store/cache-store.js'
 export * from '../../simulation/src/history.js'

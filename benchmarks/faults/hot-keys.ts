@@ -1,6 +1,7 @@
 /**
- * The few keys that all clients of a round fight over. A key is left for a fresh one after so many calls, or when the outcome of
- * so many changes is not known: each of those may take effect at any later time, and the checker tries all of it.
+ * The few keys that all clients contend for in a round. A key is replaced after too many calls, or too many changes
+ * with an unknown outcome. Each such change may take effect at any later time, and the checker has to try every
+ * possibility.
  */
 import type { Call, Witness } from './history.js'
 

@@ -1,4 +1,4 @@
-/** The calls of clients to a cache under attack: every operation, on few keys, each value unique. */
+/** Generates client traffic during fault injection: every operation, on a few keys, with unique values. */
 import { type RecordedClient, recordGetOrSet, type SeededRandom } from './history.js'
 import type { HotKeys } from './hot-keys.js'
 

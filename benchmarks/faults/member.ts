@@ -1,4 +1,6 @@
-/** One node of a cluster under attack: a process of its own that can be killed, stopped and started again, behind a proxy. */
+/**
+ * A server for fault injection. It runs in its own process behind a proxy, and can be killed, paused, and restarted.
+ */
 import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdir, mkdtemp, rm } from 'node:fs/promises'

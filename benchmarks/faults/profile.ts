@@ -1,6 +1,6 @@
 /**
- * Profiles: the settings of the cache, the faults that may happen, and the guarantees that must hold. The bound is
- * that of the simulation (`SCENARIOS` in `simulation/`), for clients on one machine, hence one clock.
+ * A profile combines cache settings, the failures to inject, and the guarantees that must hold. The limits match the
+ * simulator's (`SCENARIOS` in `simulation/`), for clients that share one machine and therefore one clock.
  */
 import type { DistributedCacheOptions } from '@mtaio/distributed'
 

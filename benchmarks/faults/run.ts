@@ -1,6 +1,7 @@
 /**
- * `npm run faults`: disturbs real servers and checks what clients saw. The seed decides the schedule, not the exact order
- * of events, so a round that breaks a guarantee leaves its history in a file. The exit code is then 1.
+ * `npm run faults` injects failures into real servers and checks what the clients saw. The seed determines the schedule
+ * but not the exact order of events, so a round that breaks a guarantee saves its history to a file. The exit code is
+ * then 1.
  */
 import { writeFileSync } from 'node:fs'
 import { Option } from 'commander'

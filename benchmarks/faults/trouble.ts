@@ -1,4 +1,4 @@
-/** The faults between clients and one node. */
+/** The kinds of failure that can be injected into a server or its connections. */
 import type { LinkFault } from '../test-support.js'
 
 export type Trouble =

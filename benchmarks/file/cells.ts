@@ -1,4 +1,4 @@
-/** What is measured. */
+/** The operations that the disk cache benchmark measures. */
 import { seededRandom } from '../measure/random.js'
 import type { FileCache } from './contenders.js'
 

@@ -1,4 +1,4 @@
-/** Caches on disk, each at its best settings, behind the two calls that are measured. Every entry has a TTL. */
+/** Adapts each disk cache to a common `get` and `set` interface, using its best settings. Every entry has a TTL. */
 import { createRequire } from 'node:module'
 import { join } from 'node:path'
 import { SqliteCache } from '@mtaio/distributed/sqlite'

@@ -1,4 +1,4 @@
-/** What a run measured, as it is kept in `results/file.json`, and as tables. */
+/** Types and table formatting for the results stored in `results/file.json`. */
 import { speedRatios, spreadOf } from '../measure/ratios.js'
 import { markdownTable } from '../report/markdown-table.js'
 import { CELLS } from './cells.js'

@@ -1,4 +1,4 @@
-/** One contender with one number of entries, in a process of its own. */
+/** The worker process that measures one disk cache at one size. */
 import { mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { finish, nextTurn } from '../measure/turns.js'

@@ -5,8 +5,8 @@ import { KEY_FORMS, preparedKeys } from './workload.js'
 
 const setting = { entries: CALLS, ttlSeconds: 3600, seed: 1 }
 
-describe('cells', () => {
-  it.each(Object.entries(CONTENDERS))('return what was stored in %s, or a pass throws', async (_, contender) => {
+describe('local benchmark operations', () => {
+  it.each(Object.entries(CONTENDERS))('read back the stored values from %s', async (_, contender) => {
     const library = await contender.load()
     if (library.sync) {
       for (const [name, prepare] of Object.entries(SYNC_CELLS)) {
@@ -24,20 +24,20 @@ describe('cells', () => {
     if (library.loading) await firstMisses({ ...setting, library, keys: 'short' })()
   })
 
-  it('fail for a cache that loses entries', async () => {
+  it('throw if the cache loses entries', async () => {
     const lossy = { get: () => undefined, set: () => undefined }
     const pass = SYNC_CELLS['hit Zipf']({ ...setting, library: { sync: () => lossy }, keys: 'short' })
     expect(() => pass(0)).toThrow(TypeError)
   })
 })
 
-describe('keys', () => {
-  it.each(KEY_FORMS)('of form %s are all different', (form) => {
+describe('generated benchmark keys', () => {
+  it.each(KEY_FORMS)('are unique in the %s format', (form) => {
     const keys = preparedKeys(form, 0, 50_000)
     expect(new Set(keys).size).toBe(keys.length)
   })
 
-  it.each(['url', 'sql'] as const)('of form %s have 100 characters and end alike', (form) => {
+  it.each(['url', 'sql'] as const)('have 100 characters and a common suffix in the %s format', (form) => {
     const keys = preparedKeys(form, 0, 50_000)
     expect(new Set(keys.map((key) => key.length))).toEqual(new Set([100]))
     expect(new Set(keys.map((key) => key.slice(-68))).size).toBe(1)

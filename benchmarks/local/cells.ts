@@ -1,6 +1,6 @@
 /**
- * What is timed: a cell prepares a cache of `entries` entries and returns a pass of `CALLS` calls over it. A pass fails
- * if the cache returns what it should not, so that no contender is fast by losing entries.
+ * The timed operations, called cells. Each prepares a cache with `entries` entries and returns a pass, a function that
+ * makes `CALLS` calls. A pass throws on a wrong result, so that a cache can't win by losing entries.
  */
 import type { AsyncCache, Library, Load, SyncCache, Value } from './contenders.js'
 import { buildKey, preparedKeys, uniform, type Workload, zipf } from './workload.js'

@@ -1,4 +1,4 @@
-/** Results → the chart: mtaio relative to the reference, with a row per workload and a column per operation. */
+/** Charts mtaio's speed relative to the reference library, with one row per workload and one column per operation. */
 import { escaped, text } from '../report/bar-chart.js'
 import { twoDigits } from '../report/numbers.js'
 import { SYNC_CELLS } from './cells.js'

@@ -1,6 +1,6 @@
 /**
- * The caches that are measured, as their users install them and with the calls that they document. Every entry has a TTL
- * wherever the library has TTLs. Each library is imported by the process that measures it, and by no other.
+ * The in-process caches to compare, used as published and through their documented APIs. Every entry has a TTL if the
+ * library supports TTLs. Each library is imported only by the process that measures it.
  */
 import { DEFAULT_WORKLOAD } from './workload.js'
 

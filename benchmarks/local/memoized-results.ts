@@ -1,4 +1,4 @@
-/** What a run of `local/memoized` found, and its table. */
+/** Result types and table formatting for the `local/memoized` benchmark. */
 import { speedRatios } from '../measure/ratios.js'
 import { markdownTable } from '../report/markdown-table.js'
 import { twoDigits } from '../report/numbers.js'

@@ -1,4 +1,4 @@
-/** The measuring process of `local/memoized`: one library. Takes a `HitJob`, and sends CPU nanoseconds by cell. */
+/** The worker process for `local/memoized`. It measures one library and reports CPU nanoseconds for each operation. */
 import { seededRandom, shuffled } from '../measure/random.js'
 import { finish, nextTurn } from '../measure/turns.js'
 import { ENTRIES, HIT_CELLS, type HitCell, hitsOf, MEMOIZERS } from './memoizers.js'

@@ -1,4 +1,7 @@
-/** `npm run bench -- local/memoized`: awaited hits of `withCache` and `getOrSet` beside other memoizers, in CPU time. */
+/**
+ * `npm run bench -- local/memoized` compares the CPU time of awaited `withCache` and `getOrSet` hits with other
+ * memoizers.
+ */
 import { execFileSync } from 'node:child_process'
 import { readFile, writeFile } from 'node:fs/promises'
 import { parseArgs } from 'node:util'

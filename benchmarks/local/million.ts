@@ -1,4 +1,4 @@
-/** A million entries: what each costs in bytes, and how long the program stands still while they come and go. */
+/** Measures memory per entry, and the longest pauses while a million entries are added and expire. */
 import { monitorEventLoopDelay } from 'node:perf_hooks'
 import { setTimeout as delay } from 'node:timers/promises'
 import { bytesHeld } from '../measure/bytes-held.js'

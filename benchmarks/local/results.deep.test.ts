@@ -4,7 +4,7 @@ import { chartOf } from './chart.js'
 import { CONTENDERS } from './contenders.js'
 import { cellOf, lossesIn, type Results, reportOf } from './results.js'
 
-/** Every contender in every cell, mtaio slower in one. */
+/** Results for every library and operation. mtaio is slower in one of them. */
 const row = Object.fromEntries(CELL_NAMES.map((name) => [name, cellOf([10, 20, 30], [20, 20, 90])]))
 const rows = Object.fromEntries(Object.keys(CONTENDERS).map((name) => [name, row]))
 const results: Results = {
@@ -16,17 +16,17 @@ const results: Results = {
   million: { mtaio: { bytes: 50, growthMs: 3, expiryMs: 1 }, 'lru-cache': { bytes: 73 } },
 }
 
-describe('results', () => {
-  it('take the median of the ratios of the rounds, and tell how far the rounds lie apart', () => {
+describe('local benchmark results', () => {
+  it('report the median, minimum, and maximum of the per-round speed ratios', () => {
     expect(cellOf([10, 20, 30], [20, 20, 90])).toEqual({ ratio: 2, least: 1, most: 3, ns: 20 })
   })
 
-  it('name every cell in which mtaio is slower', () => {
+  it('list every measurement in which mtaio is slower', () => {
     expect(lossesIn(results.speed)).toEqual(['mtaio, miss, 1,000 entries: 0.5'])
     expect(reportOf(results)).toContain('mtaio, miss, 1,000 entries: 0.5')
   })
 
-  it('are drawn with a number for each workload and operation, and a loss in its own colour', () => {
+  it('are charted with one ratio per workload and operation, and losses in a distinct color', () => {
     const svg = chartOf(results)
     const tiles = [...svg.matchAll(/<rect [^>]*fill="([^"]+)"\/>\s*<text [^>]*>([\d.]+)×</g)]
     expect(tiles).toHaveLength(2 * Object.keys(SYNC_CELLS).length)

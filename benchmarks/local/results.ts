@@ -1,4 +1,4 @@
-/** What a run found, as it is kept in `results/`, and as text. */
+/** Types and text formatting for the `local` benchmark's results, which are stored in `results/`. */
 import { spreadOf } from '../measure/ratios.js'
 import { markdownTable } from '../report/markdown-table.js'
 import { CELL_NAMES } from './cells.js'

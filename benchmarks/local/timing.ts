@@ -1,4 +1,4 @@
-/** Times the passes of a cell, in the turns of this process. */
+/** Times one benchmark operation, taking turns with the other worker processes. */
 import { spreadOf } from '../measure/ratios.js'
 import { nextTurn } from '../measure/turns.js'
 import { CALLS, type Pass, requestsFor } from './cells.js'

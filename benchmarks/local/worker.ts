@@ -1,4 +1,4 @@
-/** The measuring process: one contender in one setting. Takes a `Job`, and sends its numbers. */
+/** The worker process that measures one cache on one workload. It takes a `Job` and reports the results. */
 import { seededRandom, shuffled } from '../measure/random.js'
 import { finish, nextTurn } from '../measure/turns.js'
 import { ASYNC_CELLS, checksum, EVICTING, FIRST_MISSES, firstMisses, type Setting, SYNC_CELLS } from './cells.js'

@@ -1,4 +1,4 @@
-/** What the commands of the benchmarks have in common. */
+/** Command-line helpers shared by the benchmarks. */
 import { Command, InvalidArgumentError } from 'commander'
 
 export function benchmarkCommand(name: string, description: string): Command {

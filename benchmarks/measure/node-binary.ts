@@ -1,4 +1,4 @@
-/** Node's binary: a path as it is, a version by way of npm, which has the binaries as packages. */
+/** Resolves a path or version to a Node.js binary. Versions are fetched from npm's `node` package. */
 import { execFileSync } from 'node:child_process'
 
 export function nodeBinary(pathOrVersion: string): string {

@@ -23,7 +23,7 @@ describe('seeded random numbers', () => {
 })
 
 describe('shuffled', () => {
-  it('keeps every item once and leaves the given list alone', () => {
+  it('reorders the items without losing any or mutating the input', () => {
     const items = Array.from({ length: 100 }, (_, index) => index)
     const mixed = shuffled(items, seededRandom(3))
     expect(items).toEqual(Array.from({ length: 100 }, (_, index) => index))
@@ -31,7 +31,7 @@ describe('shuffled', () => {
     expect([...mixed].sort((a, b) => a - b)).toEqual(items)
   })
 
-  it('puts each item at each place about equally often', () => {
+  it('puts each item first about equally often', () => {
     const random = seededRandom(5)
     const firsts = new Map<string, number>()
     for (let turn = 0; turn < 4000; turn++) {

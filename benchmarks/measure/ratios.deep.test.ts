@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { quantile, speedRatios, spreadOf } from './ratios.js'
 
 describe('quantile', () => {
-  it('interpolates between neighbours', () => {
+  it('interpolates between neighboring values', () => {
     expect(quantile([1, 2, 3, 4], 0.5)).toBe(2.5)
     expect(quantile([1, 2, 3, 4, 5], 0.25)).toBe(2)
     expect(quantile([10, 20], 0.75)).toBe(17.5)
@@ -11,11 +11,11 @@ describe('quantile', () => {
 })
 
 describe('spreadOf', () => {
-  it('sorts by size, not by text', () => {
+  it('sorts numerically when computing the median and quartiles', () => {
     expect(spreadOf([10, 9, 100, 1, 2])).toEqual({ median: 9, min: 1, max: 100, q1: 2, q3: 10, rounds: 5 })
   })
 
-  it('is undefined of nothing', () => {
+  it('returns undefined for an empty list', () => {
     expect(spreadOf([])).toBeUndefined()
   })
 })

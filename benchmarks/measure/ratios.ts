@@ -1,6 +1,6 @@
 /**
- * The result of many rounds: the median of their ratios, with its spread. A round's contenders run close in time, so
- * that a neighbour's load on the machine falls on both sides of a ratio; times of different rounds are never compared.
+ * Summarizes many rounds as the median and spread of their speed ratios. The libraries in a round run close together,
+ * so background load affects both sides of a ratio. Times from different rounds are never compared.
  */
 
 /** The middle of some numbers, and how far they lie apart. */

@@ -1,4 +1,4 @@
-/** The files in `results/`: what a benchmark measured, with the command, the versions and the machine. */
+/** Saves benchmark results in `results/`, along with the command, versions, and machine. */
 import { execFileSync } from 'node:child_process'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { loadavg } from 'node:os'

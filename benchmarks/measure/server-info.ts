@@ -1,4 +1,4 @@
-/** What `INFO` says about servers. */
+/** Reads server statistics with the Redis `INFO` command. */
 import { command } from '../test-support.js'
 
 export interface Server {

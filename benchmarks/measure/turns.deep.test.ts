@@ -5,7 +5,7 @@ import { pathToFileURL } from 'node:url'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { measureByTurns } from './turns.js'
 
-it('processes that measure by turns lose no results when others fail: at once, while they wait, or in their turn', async () => {
+it('measureByTurns keeps the other results if a worker exits at startup, while idle, or mid-turn', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'mtaio-turns-'))
   const script = join(folder, 'worker.mjs')
   const { exitCode } = process

@@ -1,4 +1,4 @@
-/** Processes that measure by turns: whatever else the machine does then meets all contenders alike. */
+/** Runs worker processes in alternating turns, so that background load affects all libraries equally. */
 import { fork } from 'node:child_process'
 import { once } from 'node:events'
 import { fileURLToPath } from 'node:url'

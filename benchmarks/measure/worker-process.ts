@@ -1,4 +1,4 @@
-/** Calls the methods of an object that lives in a process of its own, so that its CPU time and memory can be told apart. */
+/** Calls methods on an object in a child process, so that its CPU time and memory can be measured separately. */
 import { fork } from 'node:child_process'
 import { once } from 'node:events'
 import { fileURLToPath } from 'node:url'

@@ -3,7 +3,7 @@ import { seededRandom } from './random.js'
 import { zipfSequence, zipfShares } from './zipf.js'
 
 describe('zipfShares', () => {
-  it('add up to 1, and a rank has 1 / r^s of the first', () => {
+  it('returns probabilities that sum to 1 and are proportional to 1 / rank^s', () => {
     const shares = zipfShares(1000, 0.99)
     expect(shares.reduce((sum, share) => sum + share, 0)).toBeCloseTo(1, 10)
     for (const rank of [1, 9, 99, 999]) expect(shares[rank]! / shares[0]!).toBeCloseTo((rank + 1) ** -0.99, 12)
@@ -11,7 +11,7 @@ describe('zipfShares', () => {
 })
 
 describe('zipfSequence', () => {
-  it('draws each rank as often as its share says (chi-squared over 100 ranks)', () => {
+  it('draws each rank with its expected probability (chi-squared over 100 ranks)', () => {
     const ranks = 100
     const draws = 200_000
     const counts = new Array<number>(ranks).fill(0)

@@ -1,9 +1,10 @@
 /**
- * Zipf's law: the key of rank r is requested in proportion to 1 / r^s. Requests to caches look like this: few keys are
- * requested often, many now and then (Breslau et al., "Web Caching and Zipf-like Distributions", INFOCOM 1999).
+ * Generates keys by Zipf's law: the key of rank r is requested in proportion to 1 / r^s. Cache traffic follows this
+ * pattern, with a few hot keys and many rare ones (Breslau et al., "Web Caching and Zipf-like Distributions", INFOCOM
+ * 1999).
  *
- * Drawn by inversion: the cumulative shares are laid out once, and a draw is a binary search in them. Exact for every
- * exponent, unlike the usual approximations; 8 bytes a rank and log2(n) steps a draw, which is paid before measuring.
+ * Each sample is a binary search in precomputed cumulative probabilities. Unlike the usual approximations, this is
+ * exact for every exponent. It costs 8 bytes per rank and log2(n) steps per sample, before measuring starts.
  */
 
 /** The share of each rank: `shares[r]` is the probability of rank r, counted from 0. They add up to 1. */

@@ -1,6 +1,6 @@
 /**
- * Values as caches hold them, made from what lies in `node_modules`: texts, manifests, records, bytes. Each call makes one
- * that shares nothing with the others but what a parser shares, too.
+ * Builds realistic values (text, manifests, records, and bytes) from the files in `node_modules`. The values share no
+ * memory, except for what a parser would also share.
  */
 import { readdirSync, readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'

@@ -1,4 +1,6 @@
-/** What following gains and costs: hits, the server's CPU time, and the strain of a large or busy log on the follower. */
+/**
+ * Measures `followMysql`: the hit rate, the server's CPU time, and how a large or busy binary log affects the follower.
+ */
 import { readFileSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { TTLCache } from '@mtaio/core'

@@ -1,4 +1,4 @@
-/** The tables that are measured, and the statements on them. */
+/** The tables and SQL statements for the MySQL benchmark. */
 import type { Cache } from '@mtaio/core'
 import { followMysql, type MysqlFollower } from '@mtaio/core/mysql'
 import mysql, { type Pool, type RowDataPacket } from 'mysql2/promise'

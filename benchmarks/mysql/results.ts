@@ -1,4 +1,4 @@
-/** What `npm run bench -- mysql` stores, and its table. */
+/** Result types and table formatting for `npm run bench -- mysql`. */
 import { spreadOf } from '../measure/ratios.js'
 import { markdownTable } from '../report/markdown-table.js'
 import { bytes, count, duration } from '../report/numbers.js'

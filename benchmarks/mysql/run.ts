@@ -1,4 +1,4 @@
-/** `npm run bench -- mysql`: what following gains and costs on MySQL and on MariaDB. */
+/** `npm run bench -- mysql` measures the benefits and costs of `followMysql` on MySQL and MariaDB. */
 import mysql from 'mysql2/promise'
 import { benchmarkCommand, hasDefaultOptions } from '../measure/command-line.js'
 import { saveResult } from '../measure/result-file.js'

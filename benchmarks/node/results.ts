@@ -1,4 +1,4 @@
-/** What a run measured, as it is kept in `results/node.json`, and as a table. */
+/** Types and table formatting for the results stored in `results/node.json`. */
 import type { Spread } from '../measure/ratios.js'
 import { markdownTable } from '../report/markdown-table.js'
 import { count } from '../report/numbers.js'

@@ -1,4 +1,4 @@
-/** The in-process caches side by side, from the results of `local`. */
+/** Builds the table that compares in-process caches, from the `local` benchmark's results. */
 import { FIRST_MISSES } from '../local/cells.js'
 import type { Results } from '../local/results.js'
 import { DEFAULT_WORKLOAD_NAME } from '../local/workload.js'

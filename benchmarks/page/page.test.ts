@@ -5,7 +5,7 @@ import { generatedFiles } from './page.js'
 const root = new URL('../../', import.meta.url)
 
 it.each(Object.entries(generatedFiles(root)))(
-  '%s shows the stored results: `npm run bench -- page` writes it',
+  '%s matches the stored benchmark results (regenerate with `npm run bench -- page`)',
   (path, content) => {
     expect(readFileSync(new URL(path, root), 'utf8')).toBe(content)
     // Prose names these values in backquotes.

@@ -1,4 +1,7 @@
-/** `npm run bench -- page`: writes the tables of the pages in `page.ts` and the chart of Redis from `results/`. It measures nothing. */
+/**
+ * `npm run bench -- page` regenerates the Redis chart and the tables in the pages that `page.ts` lists. It reads
+ * `results/` and doesn't measure anything.
+ */
 import { writeFileSync } from 'node:fs'
 import { generatedFiles } from './page.js'
 

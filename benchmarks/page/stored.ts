@@ -1,4 +1,4 @@
-/** The results in `results/` that the pages show. */
+/** Reads the stored benchmark results that appear in the docs. */
 import { readFileSync } from 'node:fs'
 import type { DrillResults } from '../drill/results.js'
 import type { FailoverResults } from '../failover/results.js'

@@ -1,4 +1,4 @@
-/** What following gains and costs: hits, the writers' commits, a follower's CPU time, and a backlog. */
+/** Measures `followPostgres`: the hit rate, commit throughput, the follower's CPU time, and the cost of a backlog. */
 import { readFileSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { TTLCache } from '@mtaio/core'

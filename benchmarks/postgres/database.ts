@@ -1,4 +1,4 @@
-/** The table that is measured, and connections to it. */
+/** The table and connection helpers for the PostgreSQL benchmark. */
 import { execFile } from 'node:child_process'
 import { createRequire } from 'node:module'
 import { join } from 'node:path'

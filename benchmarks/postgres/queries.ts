@@ -1,4 +1,4 @@
-/** `npm run bench -- postgres/queries`: cached queries beside plain pg and TypeORM's own cache. It needs Linux. */
+/** `npm run bench -- postgres/queries` compares cached queries with plain pg and TypeORM's cache. It needs Linux. */
 import { readFileSync } from 'node:fs'
 import { benchmarkCommand, hasDefaultOptions, someOf } from '../measure/command-line.js'
 import { saveResult } from '../measure/result-file.js'

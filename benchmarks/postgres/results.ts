@@ -1,4 +1,4 @@
-/** What a run measured, as it is kept in `results/postgres.json`, and as tables. */
+/** Types and table formatting for the results stored in `results/postgres.json`. */
 import { quantile, spreadOf } from '../measure/ratios.js'
 import { markdownTable } from '../report/markdown-table.js'
 import { bytes, count, duration } from '../report/numbers.js'

@@ -1,4 +1,6 @@
-/** `npm run bench -- postgres`: stale reads beside the caches of two ORMs, and what following costs. */
+/**
+ * `npm run bench -- postgres` compares stale reads with two ORMs' caches, and measures the cost of `followPostgres`.
+ */
 import { readFileSync } from 'node:fs'
 import { benchmarkCommand, hasDefaultOptions } from '../measure/command-line.js'
 import { saveResult } from '../measure/result-file.js'

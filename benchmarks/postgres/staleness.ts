@@ -1,4 +1,4 @@
-/** What four readers of one hot row see of its writes. */
+/** Measures how often four concurrent readers of a hot row get stale data after a write. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type Application, HOT_ROW } from './contenders.js'
 import { countOf, INTERVAL, type Pool } from './database.js'

@@ -1,4 +1,7 @@
-/** What the servers hold: bystanders, which no client touches during a recovery, and entries that an overflow deletes. */
+/**
+ * The data for the recovery benchmark: bystanders, which no client touches during recovery, and entries that are
+ * deleted in a retry queue overflow.
+ */
 import { randomBytes } from 'node:crypto'
 import { DistributedCache } from '@mtaio/distributed'
 import { MAX_MISSED_WRITES } from '../test-support.js'

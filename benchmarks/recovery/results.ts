@@ -1,4 +1,4 @@
-/** What a run measured, as it is kept in `results/recovery.json`, and as a table. */
+/** Types and table formatting for the results stored in `results/recovery.json`. */
 import { markdownTable } from '../report/markdown-table.js'
 import { bytes, count, digits, duration } from '../report/numbers.js'
 import type { Contents } from './entries.js'

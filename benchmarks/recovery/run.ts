@@ -1,6 +1,6 @@
 /**
- * `npm run bench -- recovery`: what a refill, a `repair()` and an overflow of the outage queue cost beside many entries.
- * The run fails if an old value is read or a bystander is lost.
+ * `npm run bench -- recovery` measures the cost of a resync, a `repair()`, and a retry queue overflow in a large cache.
+ * The run fails if a stale value is read or an unrelated entry is lost.
  */
 import { benchmarkCommand, hasDefaultOptions, positiveIntegers, someOf } from '../measure/command-line.js'
 import { saveResult } from '../measure/result-file.js'

@@ -1,4 +1,4 @@
-/** What happens to the first server, and what begins its recovery. */
+/** The recovery scenarios. Each defines how the first server fails and what triggers its recovery. */
 import type { WorkerProcess } from '../measure/worker-process.js'
 import { command, type FaultProxy, type RedisServer, startRedisServer, until } from '../test-support.js'
 import { batchesOf, bystanderKey } from './entries.js'

@@ -1,4 +1,4 @@
-/** The application, in a process of its own. It is the only client, so it carries out the recovery beside its traffic. */
+/** The application process. It's the only client, so it performs the recovery while serving its own traffic. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { DistributedCache } from '@mtaio/distributed'
 import { serve } from '../measure/worker-process.js'

@@ -1,4 +1,4 @@
-/** The chart of one server: every cell, as a panel per operation and concurrency. */
+/** Charts the single-server results, with one panel per operation and concurrency level. */
 import type { Saved } from '../measure/result-file.js'
 import { type Bar, barChart, type Panel } from '../report/bar-chart.js'
 import { bytes } from '../report/numbers.js'

@@ -1,4 +1,6 @@
-/** Measures the cells of a suite. Contenders take turns in short slices, and speeds are compared within a round only. */
+/**
+ * Runs a suite's measurements. Clients take turns in short time slices, and speeds are only compared within a round.
+ */
 import { mkdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import { spreadOf } from '../measure/ratios.js'

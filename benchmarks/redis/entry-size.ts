@@ -1,4 +1,4 @@
-/** What an entry without tags takes on the server, its share of the library's bookkeeping included. */
+/** Measures the server memory per untagged entry, including its share of the library's metadata. */
 import type { ClientName } from './clients.js'
 import { Deployment } from './deployment.js'
 import type { EntrySize } from './results.js'

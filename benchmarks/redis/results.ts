@@ -1,4 +1,4 @@
-/** What a run measured, as it is kept in `results/redis.json`, and as tables. */
+/** Types and table formatting for the results stored in `results/redis.json`. */
 import { markdownTable } from '../report/markdown-table.js'
 import { bytes, count, digits } from '../report/numbers.js'
 import { type SuiteName, WEIGHED } from './suites.js'

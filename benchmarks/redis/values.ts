@@ -1,4 +1,4 @@
-/** Values as applications cache them: a user, with as many orders as fit the size. */
+/** Generates realistic values: a user record with as many orders as fit the requested size. */
 import { seededRandom } from '../measure/random.js'
 
 export interface User {

@@ -1,4 +1,4 @@
-/** The process of one client, as an application has one. */
+/** The worker process that runs one client, as an application would. */
 import { writeFile } from 'node:fs/promises'
 import { Session } from 'node:inspector/promises'
 import { serve } from '../measure/worker-process.js'

@@ -20,8 +20,8 @@ async function measure(client: Client, operation: Operation) {
   return slice
 }
 
-describe('a workload', () => {
-  it.each(OPERATIONS)('counts the calls of %s', async (operation) => {
+describe('a Redis benchmark workload', () => {
+  it.each(OPERATIONS)('reports the number of calls made for the %s operation', async (operation) => {
     expect(await measure(mapClient(), operation)).toMatchObject({ calls: 300 })
   })
 
@@ -43,7 +43,7 @@ describe('a workload', () => {
   })
 })
 
-it.each([200, 2000, 50_000])('values of %i bytes have that size as JSON, within 10 %%', (size) => {
+it.each([200, 2000, 50_000])('generates values whose JSON size is %i bytes, give or take about 10%%', (size) => {
   for (const shape of ['rows', 'text'] as const) {
     for (let id = 0; id < 8; id++) {
       expect(Math.abs(JSON.stringify(createUser(id, size, shape)).length / size - 1)).toBeLessThanOrEqual(0.11)

@@ -23,7 +23,7 @@ const panel = (title: string, values: number[]): Panel => ({
 })
 
 describe('barChart', () => {
-  it('keeps its colours apart from a white page and from a dark one: 4.0 for text, 3.0 for shapes', () => {
+  it('has a contrast ratio above 4 for text and 3 for shapes, on both light and dark pages', () => {
     for (const [name, colour] of Object.entries(COLOURS)) {
       const least = name === 'text' ? 4 : 3
       for (const page of ['#ffffff', '#0d1117'])
@@ -40,7 +40,7 @@ describe('barChart', () => {
     expect(widths[3]! / widths[0]!).toBeCloseTo(0.125, 2)
   })
 
-  it('labels every bar and panel, and escapes what it is given', () => {
+  it('labels every bar and panel, and escapes XML special characters', () => {
     const svg = barChart({ title: 'a < b & "c"', notes: ['one', 'two'], baseline, panels: [panel('hit', [1])] })
     for (const shown of [
       'a &lt; b &amp; &quot;c&quot;',

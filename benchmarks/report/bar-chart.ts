@@ -1,9 +1,8 @@
 /**
- * Bars in panels, as SVG. All panels have one scale, so that bars can be compared across them.
+ * Draws bar charts as SVG. All panels share one scale, so that bars can be compared across them.
  *
- * One set of colours must be legible on a light page and on a dark one: an image in a README is shown on either, and
- * the page's choice is not the one that a media query in the image sees. So the background stays transparent and every
- * colour keeps its contrast on both; the test beside this holds it.
+ * A README image can appear on a light or dark page, and a media query inside the image can't detect the page's theme.
+ * The background is therefore transparent, and every color has enough contrast on both, which a test verifies.
  */
 
 export interface Bar {

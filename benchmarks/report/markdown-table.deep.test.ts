@@ -14,7 +14,7 @@ describe('markdownTable', () => {
     ).toBe(['| cache     |  hit |', '| --------- | ---: |', '| Map       | 3.51 |', '| lru-cache |    1 |'].join('\n'))
   })
 
-  it('escapes bars, counts characters, and aligns columns', () => {
+  it('escapes pipes, measures width in Unicode characters, and applies custom alignment', () => {
     expect(markdownTable(['a|b', '顧客'], [['–', '😀']], ['right', 'left'])).toBe(
       ['| a\\|b | 顧客  |', '| ---: | --- |', '|    – | 😀   |'].join('\n'),
     )

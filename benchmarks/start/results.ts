@@ -1,4 +1,4 @@
-/** What a run of `start` found, and its table. */
+/** Result types and table formatting for the `start` benchmark. */
 import { markdownTable } from '../report/markdown-table.js'
 import { nodeTitle } from '../report/numbers.js'
 

@@ -1,4 +1,7 @@
-/** `npm run bench -- start`: the CPU time from the import to the first answer, which a serverless function pays at each cold start. */
+/**
+ * `npm run bench -- start` measures the CPU time from import to first read, which a serverless function pays on every
+ * cold start.
+ */
 import { execFileSync } from 'node:child_process'
 import { writeFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'

@@ -1,4 +1,4 @@
-/** Counts and weighs what a cache keeps on a server. */
+/** Counts a cache's keys on a server, and measures their memory use. */
 import { infoOf, type Server } from '../measure/server-info.js'
 import { command } from '../test-support.js'
 

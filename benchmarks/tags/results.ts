@@ -1,4 +1,4 @@
-/** What a run measured, as it is kept in `results/tags.json`, and as a table. */
+/** Types and table formatting for the results stored in `results/tags.json`. */
 import { markdownTable } from '../report/markdown-table.js'
 import { bytes, count } from '../report/numbers.js'
 import type { Census } from './census.js'

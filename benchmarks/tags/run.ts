@@ -1,6 +1,6 @@
 /**
- * `npm run bench -- tags`: the memory of many tags on the server and in the client, before and after they are invalidated.
- * The run fails if an invalidated entry is read, another one is lost, or bookkeeping is left without a TTL.
+ * `npm run bench -- tags` measures server and client memory with many tags, before and after invalidating them. The run
+ * fails if an invalidated entry is read, an unrelated entry is lost, or metadata is left without a TTL.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { benchmarkCommand, hasDefaultOptions, positiveInteger, positiveIntegers } from '../measure/command-line.js'

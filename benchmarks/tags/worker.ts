@@ -1,4 +1,4 @@
-/** The client, in a process that holds nothing else. Entry `i` has the tag `user:i`. */
+/** Runs the client in its own process, to isolate its memory use. Entry `i` has the tag `user:i`. */
 import { DistributedCache } from '@mtaio/distributed'
 import { bytesHeld } from '../measure/bytes-held.js'
 import { serve } from '../measure/worker-process.js'

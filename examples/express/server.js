@@ -1,4 +1,4 @@
-/** Sessions and rate limits in one cache. With NODES=host:port,… several of these servers share them. */
+/** An Express app with sessions and rate limits in one cache. Set NODES=host:port,… to share them between instances. */
 import { TTLCache } from '@mtaio/core'
 import { SessionStore } from '@mtaio/core/express-session'
 import { RateLimitStore } from '@mtaio/core/rate-limit'

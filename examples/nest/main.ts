@@ -1,6 +1,6 @@
 /**
- * Responses, rate limits and the results of a service, all in mtaio. PostgreSQL invalidates the results. With
- * NODES=host:port,… several of these servers share them.
+ * A NestJS app that keeps responses, rate limits, and service results in mtaio. Changes in PostgreSQL invalidate the
+ * service results. Set NODES=host:port,… to share the cache between instances.
  */
 import 'reflect-metadata'
 import type { Server } from 'node:http'

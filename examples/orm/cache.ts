@@ -1,4 +1,4 @@
-/** The cache. CACHE_URL says where it is: in this process if it is unset, or at `redis://…`, or in a file. */
+/** Creates the cache. It's in memory by default, or on Redis or SQLite if CACHE_URL is set. */
 import { createCache } from '@mtaio/distributed'
 import { Decimal } from 'decimal.js'
 import { Product, Seller } from './entities.js'

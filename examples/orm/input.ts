@@ -1,4 +1,4 @@
-/** Checks of what a request holds. */
+/** Validates request input. */
 import { Decimal } from 'decimal.js'
 
 export class BadRequest extends Error {}

@@ -1,4 +1,4 @@
-/** The routes of a small shop. None of them knows where the cache is. */
+/** The shop's routes, which are the same for every cache backend. */
 import type { AddressInfo } from 'node:net'
 import express, { type NextFunction, type Request, type Response } from 'express'
 import { cache } from './cache.js'

@@ -1,6 +1,6 @@
 /**
- * Reads through the cache, and writes that invalidate it. Each entry has a tag for every row that it shows, so a write
- * names the row that it changed and need not know the pages.
+ * The shop's cached reads, and the writes that invalidate them. Each entry is tagged with every row that it contains,
+ * so a write only needs to know which row it changed, not which pages show it.
  */
 import { aroundTransaction } from '@mtaio/core'
 import type { Decimal } from 'decimal.js'

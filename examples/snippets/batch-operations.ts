@@ -1,4 +1,4 @@
-/** Many keys in one call. */
+/** Setting, getting, and deleting many keys in one call. */
 import { TTLCache } from '@mtaio/core'
 
 const cache = new TTLCache<string>()

@@ -1,7 +1,7 @@
 /**
- * A whole `CacheStore`, as docs/writing-a-store.md describes it. It keeps its data in a `Map`, where each method is atomic by itself.
- * It numbers all changes, and a lookup has the number at the time of its read. A real store would use a transaction for each method,
- * and remove expired entries and old changes.
+ * A complete `CacheStore`, as described in docs/writing-a-store.md. It keeps its data in a `Map`, so every method is
+ * already atomic. Changes are numbered, and each lookup records the number at the time of the read. A real store would
+ * use a transaction in each method, and remove expired entries and old changes.
  */
 import type { Clock } from '@mtaio/core'
 import { type CacheStore, type Lookup, StoreCache, type StoredEntry, type StoreNamespace } from '@mtaio/distributed'

@@ -1,4 +1,4 @@
-/** Results of functions and methods, kept in any cache. The decorators here are the standard ones. */
+/** Memoizing functions and methods in any cache, using standard decorators. */
 import { TTLCache } from '@mtaio/core'
 import { withCache } from '@mtaio/decorators'
 

@@ -1,4 +1,4 @@
-/** Removing one entry, and all of them. */
+/** Deleting one entry, and clearing the whole cache. */
 import { TTLCache } from '@mtaio/core'
 
 const cache = new TTLCache<string>()

@@ -1,4 +1,4 @@
-/** DistributedCache, basic usage: two copies of each entry on two nodes. */
+/** DistributedCache, basic usage: each entry is replicated on two nodes. */
 import { CacheNode, DistributedCache } from '@mtaio/distributed'
 
 // Two embedded nodes in this process; `npx mtaio node --port 5000` starts one in a process of its own, and the addresses

@@ -1,4 +1,4 @@
-/** Every error is a CacheError with a stable code. Errors of connections name the nodes. */
+/** Every error is a CacheError with a stable code. Connection errors identify the affected nodes. */
 import { type Cache, TTLCache } from '@mtaio/core'
 import { CacheNode, DistributedCache } from '@mtaio/distributed'
 import { CacheConnectionError, CacheError, CacheKeyError } from '@mtaio/exceptions'

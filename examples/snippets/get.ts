@@ -1,4 +1,4 @@
-/** Reading. For an absent key you get `undefined`, your default, or an error from `getOrThrow`. */
+/** Reading values. A missing key gives you `undefined`, your default, or an error from `getOrThrow`. */
 import { CacheKeyError, TTLCache } from '@mtaio/core'
 
 const cache = new TTLCache<string>()

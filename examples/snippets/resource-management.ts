@@ -1,4 +1,4 @@
-/** Best practice: a cache that ends with its block. */
+/** Best practice: close a cache automatically when it goes out of scope. */
 import { CacheClosedError, TTLCache } from '@mtaio/core'
 
 let escaped: TTLCache<string>

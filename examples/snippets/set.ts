@@ -1,4 +1,4 @@
-/** Storing with the cache's time to live, and with one of its own. */
+/** Storing values with the default TTL or a per-entry TTL. */
 import { TTLCache } from '@mtaio/core'
 
 const cache = new TTLCache<string>()

@@ -1,4 +1,4 @@
-/** Best practice: store all values that belong together, or none. */
+/** Best practice: update related values atomically in a transaction. */
 import { CacheError, TTLCache } from '@mtaio/core'
 
 const cache = new TTLCache<number>()

@@ -1,5 +1,8 @@
 #!/usr/bin/env node
-/** The `mtaio` command of the root package. It runs that of `@mtaio/distributed`, in an installation and in a checkout. */
+/**
+ * The root package's `mtaio` command. It delegates to the CLI in `@mtaio/distributed`, whether installed or in a
+ * checkout.
+ */
 import { createRequire } from 'node:module'
 import { pathToFileURL } from 'node:url'
 

@@ -1,4 +1,4 @@
-/** Measures what an import costs a page or a serverless function. Needs `npm run build`. */
+/** Measures how much an import adds to a bundle's size. Needs `npm run build`. */
 import { gzipSync } from 'node:zlib'
 import { build } from 'esbuild'
 import { root } from './run.mjs'

@@ -1,8 +1,8 @@
 /**
- * Says how a command is started without a shell.
+ * Builds the program and arguments needed to run a command without a shell.
  *
- * On Windows, `npm`, `npx` and the commands of packages are batch files, which Node starts only through cmd.exe. That shell would
- * split an argument at its spaces and interpret its `&` and `%`, so Node runs the script behind such a command instead.
+ * On Windows, `npm`, `npx`, and package binaries are batch files, which Node.js can only start through cmd.exe. That
+ * shell would split arguments at spaces and interpret `&` and `%`, so Node.js runs the underlying script instead.
  */
 import { existsSync, readFileSync } from 'node:fs'
 import { delimiter, dirname, join } from 'node:path'

@@ -1,6 +1,6 @@
 /**
- * Writes the declarations of a package with one TypeScript program, so that tsup only has to bundle them. By itself tsup makes
- * a program for each folder that has an entry, and each of those parses the sources and the types of Node again.
+ * Emits a package's declarations with a single TypeScript program, so that tsup only has to bundle them. Otherwise,
+ * tsup creates a program for each folder with an entry point, and each one parses the sources and Node.js types again.
  */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'

@@ -1,4 +1,4 @@
-/** The publishable packages: their manifests, their entry points, and copies of what they publish. */
+/** Reads the publishable packages' manifests and entry points, and copies their published files. */
 import { cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 

@@ -1,4 +1,6 @@
-/** The programs that some tests need. Without one, its tests are skipped; where `CI` is set, they fail. */
+/**
+ * Detects the external programs that some tests need. If one is missing, its tests are skipped, or fail if `CI` is set.
+ */
 import { accessSync, constants, existsSync, readdirSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
 

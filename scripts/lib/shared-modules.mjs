@@ -1,6 +1,6 @@
 /**
- * The tsup options with which the entries of a package share their modules, as CommonJS too. By default tsup gives each CommonJS
- * entry its own copy of every class and of all state.
+ * The tsup options that make a package's entry points share modules, even in CommonJS. By default, tsup gives each
+ * CommonJS entry point its own copy of every class and all state.
  */
 import { readFile, writeFile } from 'node:fs/promises'
 

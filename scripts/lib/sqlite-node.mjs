@@ -1,4 +1,4 @@
-/** Finds other versions of Node than the one that is running. They come from npm. */
+/** Locates other Node.js versions, fetching them from npm when needed. */
 import { execFileSync } from 'node:child_process'
 import { isBuiltin } from 'node:module'
 import { commandLine, NPX_FOLDER } from './command-line.mjs'

@@ -1,4 +1,4 @@
-/** Sorts the test files by what their text shows, so that no list of them has to be kept. */
+/** Classifies test files by their contents, so that nobody has to maintain a list. */
 import { readdirSync, readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { fileURLToPath } from 'node:url'

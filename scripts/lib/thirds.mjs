@@ -1,6 +1,6 @@
 /**
- * The deep run draws a third of the random cases and simulated histories. The commit chooses the third, so a run of one commit
- * can be repeated, and a few commits in a row meet all cases.
+ * The deep run covers a third of the random cases and simulated histories. The commit hash selects the third, so each
+ * run is reproducible, and a few consecutive commits cover all cases.
  */
 import { spawnSync } from 'node:child_process'
 

@@ -1,4 +1,4 @@
-/** Checkers for histories, wherever they were recorded. */
+/** Exports the recorder and consistency checkers, which work on both simulated and real servers. */
 export type { Call } from './recording/call.js'
 export { RecordedClient } from './recording/recorded-client.js'
 export { recordGetOrSet } from './recording/recorded-load.js'

@@ -1,4 +1,4 @@
-/** What `simulate.ts` needs of a history. */
+/** The interface through which `simulate.ts` runs each kind of history. */
 import type { Deployment } from './deployments/deployment.js'
 import type { Mutation } from './mutations.js'
 import type { Violation } from './rules/violation.js'

@@ -1,6 +1,6 @@
 /**
- * Virtual time: a queue of events in the order of their times. It moves only when the next event is taken, and then to the
- * instant of that event at once; equal instants keep the order in which they were set.
+ * Implements virtual time as an event queue. The clock only moves when the next event is taken, and jumps straight to
+ * that event's time. Simultaneous events run in the order they were scheduled.
  */
 import type { CancelTimer } from '@mtaio/core'
 

@@ -8,19 +8,19 @@ import { TTLCache } from '@mtaio/core'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { oldBuild, requireCommit } from './old-build.js'
 
-// The manifests of these releases had other numbers.
+// These releases had different version numbers in their manifests.
 describe.each([
   ['0.1', '0.0.0'],
   ['0.2', '1.0.0'],
-] as const)('the build of %s', (version, inManifest) => {
-  it('is its own code, with one copy of each class', async () => {
+] as const)('release %s, built from the git history', (version, inManifest) => {
+  it('exports its own classes, shared among its packages, and rejects an unknown entry point', async () => {
     const { core, load } = await oldBuild(version)
     expect(core.TTLCache).not.toBe(TTLCache)
     expect(core.CacheKeyError).toBe((await load('@mtaio/exceptions')).CacheKeyError)
     await expect(load('@mtaio/core/absent')).rejects.toThrow('has no entry point')
   })
 
-  it('memoizes a function in a cache on its embedded node', async () => {
+  it("caches a function's result on its own embedded server", async () => {
     const { distributed, decorators } = await oldBuild(version)
     const node = new distributed.CacheNode({ port: 0 })
     await node.start()
@@ -33,13 +33,13 @@ describe.each([
     expect([await count(), await count()]).toEqual([1, 1])
   })
 
-  it('has its command', async () => {
+  it('includes a CLI that prints its version', async () => {
     const { command } = await oldBuild(version)
     expect(execFileSync(process.execPath, [command, '--version'], { encoding: 'utf8' })).toBe(`${inManifest}\n`)
   })
 })
 
-describe('a commit that a shallow clone lacks', () => {
+describe('requireCommit in a shallow clone', () => {
   function shallowClone() {
     const folder = mkdtempSync(join(tmpdir(), 'mtaio-shallow-'))
     onTestFinished(() => rmSync(folder, { recursive: true, force: true }))
@@ -51,13 +51,13 @@ describe('a commit that a shallow clone lacks', () => {
     return { git, clone: join(folder, 'clone'), first: git('-C', 'origin', 'rev-parse', 'HEAD~') }
   }
 
-  it('is fetched', async () => {
+  it('fetches the history if the commit is missing', async () => {
     const { git, clone, first } = shallowClone()
     await requireCommit(first, clone)
     expect(git('-C', 'clone', 'log', '--format=%s')).toBe('second\nfirst')
   })
 
-  it('is an error that says what to do, if it cannot be fetched', async () => {
+  it("tells the user to use a full clone if the commit can't be fetched", async () => {
     const { git, clone, first } = shallowClone()
     git('-C', 'clone', 'remote', 'remove', 'origin')
     await expect(requireCommit(first, clone)).rejects.toThrow('run them in a full clone')

@@ -1,4 +1,4 @@
-/** Which library is in which file. A probing process reads its own library's file and no other. */
+/** Maps each library to its adapter. Imports are lazy, so a probe process loads only the library that it tests. */
 import type { Library } from '../library.js'
 
 /** Ours, and those that docs/comparison.md compares, in the order of the table. */

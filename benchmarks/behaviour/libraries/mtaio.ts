@@ -1,4 +1,4 @@
-/** Ours: the local cache, the decorator over one, and the distributed cache over a single embedded node. */
+/** Probe adapters for mtaio: `TTLCache`, `withCache` on a `TTLCache`, and `DistributedCache` on one embedded node. */
 import { type Cache, TTLCache } from '@mtaio/core'
 import { withCache } from '@mtaio/decorators'
 import { CacheNode, DistributedCache } from '@mtaio/distributed'

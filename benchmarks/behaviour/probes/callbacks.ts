@@ -1,4 +1,4 @@
-/** Callbacks: whether each is called once, and what happens if one throws. */
+/** Probes whether each callback is called exactly once, and what happens if it throws. */
 import type { Library, Subject, Wishes } from '../library.js'
 import { held, inUnit, outcomeOf, type Probe, put, sleep, threw } from '../probe.js'
 

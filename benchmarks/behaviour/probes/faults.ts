@@ -1,4 +1,4 @@
-/** Redis outages, and timers that outlive the work. */
+/** Probes how a library handles a Redis outage, and whether its timers keep the process alive. */
 import type { Library, Subject } from '../library.js'
 import { inUnit, type Outcome, outcomeOf, type Probe, put, sleep, threw } from '../probe.js'
 

@@ -1,4 +1,4 @@
-/** Iteration over keys while the cache changes. */
+/** Probes key iteration while the cache is being modified. */
 import { held, type Probe, put } from '../probe.js'
 
 const KEYS = ['a', 'b', 'c', 'd']

@@ -1,4 +1,4 @@
-/** Keys: which arguments share one, and the names of built-in properties. */
+/** Probes which memoized arguments map to the same key, and whether built-in property names work as keys. */
 import { seededRandom } from '../../measure/random.js'
 import type { Memoized } from '../library.js'
 import { outcomeOf, type Probe, put, threw } from '../probe.js'

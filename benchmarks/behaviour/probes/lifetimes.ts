@@ -1,4 +1,4 @@
-/** TTLs: what a number means, when exactly an entry expires, and which calls still see expired entries. */
+/** Probes how a numeric TTL is interpreted, exactly when an entry expires, and which methods see expired entries. */
 import type { FakeTime } from '../fake-time.js'
 import type { Library } from '../library.js'
 import { held, inUnit, openWithTtl, outcomeOf, type Probe, put, threw } from '../probe.js'

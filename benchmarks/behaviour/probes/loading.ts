@@ -1,4 +1,4 @@
-/** Loaders: what concurrent callers get, and what is cached in the end. */
+/** Probes what concurrent callers receive from a loader, and which value ends up cached. */
 import type { Library, Subject } from '../library.js'
 import { held, outcomeOf, type Probe, sleep, slowLoad, threw } from '../probe.js'
 

@@ -1,4 +1,4 @@
-/** Values: which come back, and whether readers share them. */
+/** Probes which values can be stored and read back, and whether readers share the same object. */
 import { held, outcomeOf, type Probe, put, threw } from '../probe.js'
 
 const FALSY: readonly unknown[] = [0, '', false, null, Number.NaN]

@@ -1,8 +1,8 @@
 /**
- * BentoCache with both of its layers and its bus, so that entries in memory outlast the troubles of Redis. It has no sessions
- * or counters: those are the same as in the hand-written cache, and so is the way in which pages are composed and invalidated.
+ * BentoCache with both layers and its bus, so that in-memory entries survive Redis failures. BentoCache has no sessions
+ * or counters, so these work as in the handwritten ioredis cache, as do page composition and invalidation.
  *
- * It has no grace period, which would serve a price after its deletion or expiry whenever the database is slow.
+ * The grace period is off, because it would serve deleted or expired prices whenever the database is slow.
  */
 import { BentoCache, bentostore } from 'bentocache'
 import { memoryDriver } from 'bentocache/drivers/memory'

@@ -1,4 +1,4 @@
-/** What the shop asks of its cache. Everything else in the shop is the same for all contenders. */
+/** The interface that each cache implements for the drill. The rest of the shop is the same for all of them. */
 import type { Store as RateLimitStore } from 'express-rate-limit'
 import type { Store as SessionStore } from 'express-session'
 import type { Connection, Database, Product } from '../database.js'

@@ -1,4 +1,4 @@
-/** mtaio as the manual wires it: pages inherit the tags of their parts, and PostgreSQL invalidates those. */
+/** mtaio, set up as the docs recommend: pages inherit their child entries' tags, which `followPostgres` invalidates. */
 import { aroundTransaction } from '@mtaio/core'
 import { SessionStore } from '@mtaio/core/express-session'
 import { followPostgres } from '@mtaio/core/postgres'

@@ -1,4 +1,4 @@
-/** A shop's tables. Each contender has them in a database of its own, so that the server's work can be told apart. */
+/** The shop's tables. Each cache gets its own database, so that its server load can be measured separately. */
 import { readFileSync } from 'node:fs'
 import { postgresSetup } from '@mtaio/core/postgres'
 import type { PostgresServer } from '../../test-support.js'

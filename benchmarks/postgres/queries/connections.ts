@@ -1,4 +1,4 @@
-/** Connections with and without cached queries, which count what reaches the database. */
+/** Opens connections with or without query caching, and counts their round trips to the database. */
 import type { Cache } from '@mtaio/core'
 import { cachedDriver, cacheQueries, type QueryStats } from '@mtaio/core/pg'
 import { followPostgres } from '@mtaio/core/postgres'

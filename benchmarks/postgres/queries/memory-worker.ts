@@ -1,4 +1,4 @@
-/** A process that sends ever new texts through `cacheQueries`, and measures its own memory. */
+/** A worker process that sends distinct SQL strings through `cacheQueries` and measures its own memory. */
 import { TTLCache } from '@mtaio/core'
 import { bytesHeld } from '../../measure/bytes-held.js'
 import { serve } from '../../measure/worker-process.js'

@@ -1,4 +1,4 @@
-/** The memory outside of the cache after some distinct texts, and after ten times as many. */
+/** Measures memory use outside the cache after a number of distinct SQL strings, and again after ten times as many. */
 import { startWorker } from '../../measure/worker-process.js'
 import type { PostgresServer } from '../../test-support.js'
 import { createCatalogue } from './catalogue.js'

@@ -9,19 +9,19 @@ history.raise(2, 150)
 
 const price = (productId: number, writes: number) => ({ productId, amount: FIRST_AMOUNT + writes })
 
-it('a page with the latest prices is not old', () => {
+it("a page with the latest prices isn't stale", () => {
   expect(history.ageOf([price(1, 2), price(2, 1), price(3, 0)], 500)).toBeUndefined()
 })
 
-it('a price is as old as the first write that it lacks', () => {
+it("a price's staleness is measured from the first write that it missed", () => {
   expect(history.ageOf([price(1, 0)], 500)).toBe(400)
   expect(history.ageOf([price(1, 1)], 500)).toBe(300)
 })
 
-it('a page is as old as its oldest price', () => {
+it("a page's staleness is that of its stalest price", () => {
   expect(history.ageOf([price(1, 1), price(2, 0), price(3, 0)], 500)).toBe(350)
 })
 
-it('a write that is committed after a request has begun does not make it old', () => {
+it("a write that commits after a request starts doesn't make the response stale", () => {
   expect(history.ageOf([price(1, 1)], 180)).toBeUndefined()
 })

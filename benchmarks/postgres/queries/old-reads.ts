@@ -1,4 +1,4 @@
-/** Judges the prices that a page shows by the writes that had been committed when its request began. */
+/** Measures how stale a page's prices are, relative to the writes committed before its request started. */
 import { FIRST_AMOUNT } from './catalogue.js'
 
 export interface Price {

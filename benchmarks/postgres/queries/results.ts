@@ -1,4 +1,4 @@
-/** What a run measured, as it is kept in `results/postgres/queries.json`, and as tables. */
+/** Types and table formatting for the results stored in `results/postgres/queries.json`. */
 import type { QueryStats } from '@mtaio/core/pg'
 import type { Spread } from '../../measure/ratios.js'
 import { markdownTable } from '../../report/markdown-table.js'

@@ -1,4 +1,4 @@
-/** The time and the round trips of one query by primary key: as a hit, as a bypass, and with plain pg. */
+/** Measures the time and round trips of a primary key query: as a cache hit, bypassing the cache, and with plain pg. */
 import { TTLCache } from '@mtaio/core'
 import type Pg from 'pg'
 import { seededRandom, shuffled } from '../../measure/random.js'

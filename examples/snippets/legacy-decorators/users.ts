@@ -1,4 +1,6 @@
-/** The same decorator under `experimentalDecorators`, as Angular, NestJS and TypeORM compile. See tsconfig.json beside it. */
+/**
+ * Using `withCache` with `experimentalDecorators`, as in Angular, NestJS, and TypeORM. See this folder's tsconfig.json.
+ */
 import { TTLCache } from '@mtaio/core'
 import { withCache } from '@mtaio/decorators'
 

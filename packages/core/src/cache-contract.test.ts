@@ -1,4 +1,4 @@
-/** The caches of this package keep the contract, through their synchronous API, too. */
+/** Runs the cache contract against this package's caches, including their synchronous API. */
 import { describe, it } from 'vitest'
 import { shortForm } from '../test-support/short-form.js'
 import { throughSync } from '../test-support/through-sync.js'
@@ -8,7 +8,7 @@ import { TTLCache, TTLFIFOCache, TTLLFUCache, TTLLRUCache } from './local/ttl-ca
 import type { TTLCacheOptions } from './options/options.js'
 import { cacheContract, ManualClock, syncCacheContract } from './testing/index.js'
 
-/** With everything that takes another path through the code. */
+/** A cache with limits, callbacks, and listeners, each of which enables a different code path. */
 class Observed extends TTLCache {
   constructor(options: TTLCacheOptions) {
     const evictionReasons: RemovalCause[] = ['capacity', 'expired', 'deleted', 'replaced', 'cleared']
@@ -26,12 +26,12 @@ class Observed extends TTLCache {
   }
 }
 
-/** Cases in which something waits, which a synchronous call cannot. */
+/** Matches the cases that involve waiting, which a synchronous call can't do. */
 const WAITS =
   /^(loading|loading many|fenced loads|loads and tags|aborted loads|stale values): |\b(load(s|er)?|items|stale|refresh(Ahead)?)\b/
 
 for (const Type of [TTLCache, WrappingCache, AsyncWrappingCache, Observed]) {
-  describe(`${Type.name} keeps the contract`, () => {
+  describe(`${Type.name} satisfies the cache contract`, () => {
     const create = (options: TTLCacheOptions) => {
       const clock = new ManualClock()
       return { cache: new Type({ ...options, clock }), advance: (ms: number) => clock.advance(ms) }
@@ -51,7 +51,7 @@ for (const Type of [TTLCache, WrappingCache, AsyncWrappingCache, Observed]) {
 }
 
 // These add only a constructor to `TTLCache`, and their policies have a contract of their own.
-describe.each([TTLLRUCache, TTLLFUCache, TTLFIFOCache])('$name keeps the contract', (Type) => {
+describe.each([TTLLRUCache, TTLLFUCache, TTLFIFOCache])('$name satisfies the cache contract', (Type) => {
   const create = (options: TTLCacheOptions) => {
     const clock = new ManualClock()
     return { cache: new Type({ ...options, clock }), advance: (ms: number) => clock.advance(ms) }
@@ -59,7 +59,7 @@ describe.each([TTLLRUCache, TTLLFUCache, TTLFIFOCache])('$name keeps the contrac
   for (const { name, run } of shortForm(cacheContract({ create }))) it(name, run)
 })
 
-describe('cache.sync keeps the synchronous contract', () => {
+describe('cache.sync satisfies the synchronous cache contract', () => {
   const create = (options: TTLCacheOptions) => {
     const clock = new ManualClock()
     return { cache: new TTLCache({ ...options, clock }).sync, advance: (ms: number) => clock.advance(ms) }

@@ -1,4 +1,4 @@
-/** The types of a cache: what they infer, and what they refuse to compile. */
+/** Tests the types that a cache infers, and the calls that must not compile. */
 import { describe, expectTypeOf, it } from 'vitest'
 import type { Cache, CacheEntry, StandardSchema, SyncCache } from './cache.js'
 import { TTLCache } from './local/ttl-cache.js'
@@ -10,14 +10,14 @@ interface Admin extends User {
   rights: string[]
 }
 
-/** Never called: the compiler is the judge. */
+/** Type-checks the callback without running it. */
 const compiled = (_calls: () => unknown) => undefined
 
-describe('the types of a cache', () => {
+describe('cache types', () => {
   const anything = new TTLCache()
   const users = new TTLCache<User>()
 
-  it('a namespace of originals has the types of any other', () => {
+  it('infers the same types for an originals namespace as for a regular one', () => {
     const schema = {} as StandardSchema<string, User>
     compiled(async () => {
       expectTypeOf(await users.namespace('n', { originals: true }).getOrThrow('k')).toEqualTypeOf<User>()
@@ -28,7 +28,7 @@ describe('the types of a cache', () => {
     })
   })
 
-  it('an implementation need not know the option originals', () => {
+  it("accepts a custom cache whose namespace method doesn't declare the originals option", () => {
     interface WithOverloads<T> {
       namespace<I, O extends T>(name: string, options: { schema: StandardSchema<I, O> }): Cache<O, I>
       namespace(name: string): Cache<T>
@@ -41,7 +41,7 @@ describe('the types of a cache', () => {
     expectTypeOf<WithOneSignature>().toExtend<Pick<Cache<User>, 'namespace'>>()
   })
 
-  it('new TTLCache() holds anything, and a call may say what it reads', () => {
+  it('lets an untyped TTLCache store any value and take a type argument on reads', () => {
     expectTypeOf(anything).toExtend<Cache>()
     compiled(async () => {
       expectTypeOf(await anything.get<User>('k')).toEqualTypeOf<User | undefined>()
@@ -56,7 +56,7 @@ describe('the types of a cache', () => {
     })
   })
 
-  it('getOrSet infers from its loader where the cache holds anything, and gives the type of the cache else', () => {
+  it("infers getOrSet's result from the loader if the cache is untyped, and otherwise from the cache", () => {
     compiled(async () => {
       expectTypeOf(await anything.getOrSet('k', async () => ({ name: 'Ada' }))).toEqualTypeOf<User>()
       expectTypeOf(await anything.getOrSet('k', () => 5)).toEqualTypeOf<number>()
@@ -67,7 +67,7 @@ describe('the types of a cache', () => {
     })
   })
 
-  it('a loader keeps its literal types beside options, and may return undefined only with allowUndefined', () => {
+  it("preserves a loader's literal types, and lets it return undefined only with allowUndefined", () => {
     compiled(async () => {
       const states = new TTLCache<'on' | 'off'>()
       await states.getOrSet('k', () => 'on', { ttl: 5 })
@@ -84,7 +84,7 @@ describe('the types of a cache', () => {
     })
   })
 
-  it('reads have the type of the cache, or a narrower one that the call names', () => {
+  it("types reads as the cache's value type, or as a narrower explicit type argument", () => {
     compiled(async () => {
       expectTypeOf(await users.get('k')).toEqualTypeOf<User | undefined>()
       expectTypeOf(await users.get('k', { name: 'nobody' })).toEqualTypeOf<User>()
@@ -100,7 +100,7 @@ describe('the types of a cache', () => {
     })
   })
 
-  it('an annotation alone does not change what is read', () => {
+  it("doesn't narrow a read's result to the type of the variable it's assigned to", () => {
     compiled(async () => {
       // @ts-expect-error: the cache holds users
       const one: Admin | undefined = await users.get('k')
@@ -122,7 +122,7 @@ describe('the types of a cache', () => {
     })
   })
 
-  it('writes take the type of the cache, with a TTL or options for each entry', () => {
+  it("requires the cache's value type on writes, and accepts a TTL or options per entry", () => {
     compiled(async () => {
       const ada: Admin = { name: 'Ada', rights: [] }
       await users.set('k', ada, '5m')
@@ -145,7 +145,7 @@ describe('the types of a cache', () => {
     })
   })
 
-  it('sync is declared as the synchronous API alone, and every cache is a Cache of its values', () => {
+  it('makes TTLCache<T> assignable to Cache<T>, and its sync property to SyncCache<T>', () => {
     expectTypeOf(users.sync).toExtend<SyncCache<User>>()
     expectTypeOf(users).toExtend<Cache<User>>()
     expectTypeOf(users).toExtend<Cache>()
@@ -153,7 +153,7 @@ describe('the types of a cache', () => {
     expectTypeOf(users).not.toExtend<Cache<number>>()
   })
 
-  it('a function over any cache infers the type of its values', () => {
+  it('infers the value type when a cache is passed to a generic function', () => {
     const elementOf = <T>(_cache: Cache<T>): T => undefined as T
     expectTypeOf(elementOf(anything)).toBeAny()
     expectTypeOf(elementOf(users)).toEqualTypeOf<User>()
@@ -163,7 +163,7 @@ describe('the types of a cache', () => {
     expectTypeOf(syncElementOf(users.sync)).toEqualTypeOf<User>()
   })
 
-  it('a cache of your own needs no generic methods', () => {
+  it("accepts a custom cache whose methods aren't generic", () => {
     compiled(() => {
       const own = {} as Pick<Cache<User>, 'get' | 'getOrThrow' | 'peek' | 'namespace'>
       const plain = {

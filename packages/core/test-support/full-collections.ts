@@ -1,5 +1,5 @@
 /**
- * A program that makes so many calls, 64 at a time, and prints how many full garbage collections they caused. Needs `--expose-gc`.
+ * Builds a program that makes `count` calls, 64 at a time, and prints how many full garbage collections they caused. Needs `--expose-gc`.
  *
  * @param call - an expression that returns a promise; `i` counts the calls
  */

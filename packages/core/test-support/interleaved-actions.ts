@@ -7,7 +7,7 @@ export const TAGS_OF: Readonly<Record<string, readonly string[]>> = { a1: ['t'],
 export const PLACES = ['root', 'view'] as const
 export type Place = (typeof PLACES)[number]
 
-/** Options of loads. TTLs are 1 s where values are to become stale, 10 s where they are to be refreshed before. */
+/** Load options. A 1 s TTL lets values become stale, and a 10 s TTL lets them refresh before they expire. */
 export const VARIANTS: Readonly<Record<string, GetOrSetOptions>> = {
   plain: { ttl: 5 },
   staleWhileRevalidate: { ttl: 1, staleWhileRevalidate: 100 },

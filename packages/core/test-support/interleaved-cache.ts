@@ -1,11 +1,11 @@
 /**
- * Runs random calls against a cache and its source, interleaved at random, and checks what no order of events may break:
+ * Runs randomly interleaved operations against a cache and its source, and checks these invariants:
  *
  * 1. A load that began before its key was changed, or a tag of its value invalidated, is never stored.
- * 2. What a call returns was read after every change and invalidation before the call: values, and remembered failures.
- *    A remembered failure knows only the tags that its load had named.
- *    Only what `expireByTag` ended may be returned to callers that accept stale values.
- * 3. In the end every call has returned.
+ * 2. A returned value or cached error was read after every change and invalidation that preceded the call.
+ *    A cached error only has the tags that its load had declared.
+ *    The exception is that callers that accept stale values may get a value expired by `expireByTag`.
+ * 3. Every call eventually returns.
  *
  * Time is the number of events so far.
  */
@@ -41,7 +41,7 @@ class Changes {
   readonly deletedTags = new Map<string, number>()
   readonly expiredTags = new Map<string, number>()
 
-  /** The last event that makes older values of a key wrong. */
+  /** Returns the time of the last event that invalidated the key's older values. */
   lastHard(key: string): number {
     return latest(this.hard, [key], latest(this.deletedTags, TAGS_OF[key]!))
   }
@@ -205,7 +205,7 @@ export class InterleavedCache {
       },
       VARIANTS[variant],
     )
-    // A batch fails as a whole: which key was the cause is not known.
+    // A batch fails as a whole, so the key that caused the failure is unknown.
     const failed = (error: unknown) => {
       if (!(error instanceof LoadFailure)) checks[0]![1](error)
     }
@@ -215,7 +215,7 @@ export class InterleavedCache {
     this.outcomes.push(outcome.then(checked, failed))
   }
 
-  /** The source. It is read between two pauses, in which other events may come. */
+  /** Reads the source between two pauses, during which other events can occur. */
   private async read(key: string, fails: boolean, context: LoadContext<Value> | undefined): Promise<Value> {
     const began = this.tick(`begin ${key}`)
     await this.pause(`read ${key}`)

@@ -1,4 +1,4 @@
-/** A quick pass over a contract, for a cache that shares most of its code with one that runs all of it. */
+/** A short version of a contract, for a cache that shares most of its code with one that runs the full contract. */
 import type { ContractCase } from '../src/testing/index.js'
 
 /** Returns the first case of each theme. The name of a case begins with its theme and a colon. */

@@ -1,8 +1,8 @@
-/** A cache whose calls go through its synchronous API, so that the same cases judge both. */
+/** Routes a cache's operations through its synchronous API, so that the same cases test both APIs. */
 import type { Cache, SyncCache } from '../src/cache.js'
 import type { LocalCache } from '../src/local/ttl-cache.js'
 
-/** Calls that `sync` lacks, such as `close`, go to the cache itself. What throws there rejects here. */
+/** Methods that `sync` lacks, such as `close`, go to the cache itself. Synchronous errors become rejections. */
 export function throughSync(cache: Cache, sync: SyncCache): Cache {
   const own: Record<PropertyKey, unknown> = {
     namespace: (name: string, options: never) => {

@@ -1,13 +1,13 @@
 /**
- * Transactions over one cache as a history, and whether it can be explained: by some order in which the committed ones ran
- * one after another, each seeing what those before it left. An order by trying all of them: slow, and plainly right.
+ * Checks whether a transaction history is serializable, meaning that some serial order of the committed transactions
+ * gives the same results. It tries every order, which is slow but obviously correct.
  */
 
 export type Step =
   | { readonly kind: 'get' | 'has' | 'delete'; readonly key: string }
   | { readonly kind: 'set'; readonly key: string; readonly value: number }
 
-/** A step and what it answered. */
+/** A step and its result. */
 export type Taken = Step & { readonly answer: unknown }
 
 export interface Committed {
@@ -19,13 +19,13 @@ export interface Committed {
 
 type State = ReadonlyMap<string, number>
 
-/** Whether some order explains what all of them were answered, and the state at the end. */
+/** Returns whether some serial order explains every result and the final state. */
 export function isSerializable(history: readonly Committed[], end: State): boolean {
   const left = new Set(history)
   const search = (state: State): boolean => {
     if (left.size === 0) return sameState(state, end)
     for (const next of [...left]) {
-      // Who had committed before another was opened comes before it.
+      // A transaction that committed before another one started must come first.
       if ([...left].some((other) => other !== next && other.ended < next.began)) continue
       const after = replay(next.steps, state)
       if (after === undefined) continue
@@ -38,7 +38,7 @@ export function isSerializable(history: readonly Committed[], end: State): boole
   return search(new Map())
 }
 
-/** The state after these steps, or `undefined` if they would have been answered otherwise. */
+/** Returns the state after these steps, or `undefined` if their results would have differed. */
 function replay(steps: readonly Taken[], before: State): State | undefined {
   const state = new Map(before)
   for (const step of steps) {

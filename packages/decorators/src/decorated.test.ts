@@ -18,23 +18,26 @@ const KEYS: [argument: string | number, key: string][] = [
   [Number.NaN, '(NaN)'],
 ]
 
-it.each([true, false])('one string or number keeps its stored key (isWellFormed exists: %s)', (exists) => {
-  const find = withCache(new TTLCache(), { namespace: 'n' })(async (id: string | number) => id)
-  const descriptor = Object.getOwnPropertyDescriptor(String.prototype, 'isWellFormed')!
-  if (!exists) Reflect.deleteProperty(String.prototype, 'isWellFormed')
-  try {
-    expect(KEYS.map(([id]) => find.keyOf(id))).toEqual(KEYS.map(([, key]) => `n:${key}`))
-  } finally {
-    Object.defineProperty(String.prototype, 'isWellFormed', descriptor)
-  }
-})
+it.each([true, false])(
+  'keeps the key format for a single string or number argument (isWellFormed exists: %s)',
+  (exists) => {
+    const find = withCache(new TTLCache(), { namespace: 'n' })(async (id: string | number) => id)
+    const descriptor = Object.getOwnPropertyDescriptor(String.prototype, 'isWellFormed')!
+    if (!exists) Reflect.deleteProperty(String.prototype, 'isWellFormed')
+    try {
+      expect(KEYS.map(([id]) => find.keyOf(id))).toEqual(KEYS.map(([, key]) => `n:${key}`))
+    } finally {
+      Object.defineProperty(String.prototype, 'isWellFormed', descriptor)
+    }
+  },
+)
 
 it.each([
   ['no option', {}, async (_id: unknown): Promise<number> => 1],
   ['key', { key: (id: unknown) => [id] }, async (_id: unknown): Promise<number> => 1],
   ['keyThis', { keyThis: () => 'tenant' }, async (_id: unknown): Promise<number> => 1],
   ['no parameter', {}, async (): Promise<number> => 1],
-])('a call with one string or number is stored where keyOf says: %s', async (_name, options, load) => {
+])('stores a call with one string or number argument under the key from keyOf: %s', async (_name, options, load) => {
   for (const [id] of KEYS) {
     const cache = new TTLCache<number>()
     const find = withCache(cache, { namespace: 'n', ...options })(load as (id: unknown) => Promise<number>)

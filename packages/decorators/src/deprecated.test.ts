@@ -1,4 +1,4 @@
-/** The calls that the README of release 0.1 showed. */
+/** Tests the API that the README documented in version 0.1. */
 import { TTLCache } from '@mtaio/core'
 import { CacheConfigError } from '@mtaio/exceptions'
 import { beforeEach, expect, it, vi } from 'vitest'
@@ -18,7 +18,7 @@ const reader = () =>
     return { id, name: 'loaded' }
   })
 
-it('cachePut without a namespace takes the whole key, from the result, and warns', async () => {
+it('cachePut without a namespace derives the full key from the result, with a deprecation warning', async () => {
   using warned = vi.spyOn(process, 'emitWarning').mockImplementation(() => undefined)
   const findUser = reader()
   const options = { key: (user: User) => findUser.keyOf(user.id), tags: (user: User, by: string) => [user.id, by] }
@@ -31,7 +31,7 @@ it('cachePut without a namespace takes the whole key, from the result, and warns
   expect(warned.mock.calls.map(([text]) => text)).toEqual([expect.stringMatching(/without `namespace` is deprecated/)])
 })
 
-it('cacheEvict with `keys` takes whole keys and tags, from the result and the arguments', async () => {
+it('cacheEvict with `keys` derives full keys and tags from the result and the arguments', async () => {
   const findUser = reader()
   await Promise.all([findUser('7'), findUser('8'), cache.set('list', { id: '', name: '' }, { tags: ['true 7'] })])
   const remove = cacheEvict(cache, {
@@ -43,14 +43,14 @@ it('cacheEvict with `keys` takes whole keys and tags, from the result and the ar
   expect([...cache.sync.keys()]).toEqual(['findUser:8'])
 })
 
-it('cacheEvict with `before` removes although the function fails', async () => {
+it('cacheEvict with `before` deletes entries even if the function throws', async () => {
   await reader()('7')
   const fail = cacheEvict(cache, { all: true, before: true })(async () => Promise.reject(new Error('no')))
   await expect(fail()).rejects.toThrow('no')
   expect(cache.size).toBe(0)
 })
 
-it('the old and the new options do not mix', () => {
+it('cachePut and cacheEvict reject invalid combinations of deprecated and current options', () => {
   const invalid = [
     { keys: () => 'k', namespace: 'n' },
     { before: true },
@@ -62,20 +62,20 @@ it('the old and the new options do not mix', () => {
   expect(() => cachePut(cache, { key: () => 'k', keyThis: () => 1 } as never)).toThrow(/no option 'keyThis'/)
 })
 
-it('argumentKey is the key of a result', () => {
+it("argumentKey returns the same key as a withCache function's keyOf", () => {
   const { keyOf } = withCache(cache, { namespace: 'Users.find' })(async (..._args: unknown[]) => undefined)
   for (const args of [['7'], [7, { deep: true }, undefined]])
     expect(argumentKey('Users.find', args)).toBe(keyOf(...args))
 })
 
-it('negativeTtl is errorTtl', async () => {
+it('the deprecated negativeTtl option caches errors like errorTtl', async () => {
   const run = vi.fn(async (): Promise<User> => Promise.reject(new Error('no')))
   const find = withCache(cache, { negativeTtl: 10 })(run)
   for (let time = 0; time < 2; time++) await expect(find()).rejects.toThrow('no')
   expect(run).toHaveBeenCalledOnce()
 })
 
-it('withCache takes the deprecated options of getOrSet that its type has', async () => {
+it('withCache accepts the deprecated lease and earlyRefresh options', async () => {
   const find = withCache(new TTLCache<number>(), { lease: '5s', earlyRefresh: undefined })(async (id: number) => id)
   expect(await find(7)).toBe(7)
 })

@@ -7,7 +7,7 @@ import { cacheEvict, cachePut, withCache } from './index.js'
 describe.each<[string, () => unknown]>([
   ['a string', () => '7'],
   ['a query', () => ({ where: { id: 7 } })],
-])('a hit for %s', (_name, argumentOf) => {
+])('a withCache hit with %s as its argument', (_name, argumentOf) => {
   function application() {
     const clock = new ManualClock()
     const cache = new TTLCache({ clock, inheritTags: true })
@@ -16,7 +16,7 @@ describe.each<[string, () => unknown]>([
     return { clock, cache, row, find }
   }
 
-  it('passes its tags to the load that calls it', async () => {
+  it('passes its tags to the parent entry with inheritTags', async () => {
     const { cache, row, find } = application()
     const page = withCache(cache, { namespace: 'page' })(async () => `<p>${await find(argumentOf())}</p>`)
     await find(argumentOf())
@@ -27,7 +27,7 @@ describe.each<[string, () => unknown]>([
   })
 
   it.each([cacheEvict, cachePut])(
-    'is not taken within a transaction, and $name removes it afterwards',
+    'is bypassed inside aroundTransaction, and its entry is deleted afterward by $name',
     async (writer) => {
       const { cache, row, find } = application()
       const rename = (writer as typeof cachePut)(cache, { namespace: 'user', key: (id: unknown) => id })(
@@ -43,7 +43,7 @@ describe.each<[string, () => unknown]>([
     },
   )
 
-  it('is verified', async () => {
+  it('is reported by verifyHits when the source has changed', async () => {
     const { clock, cache, row, find } = application()
     const onMismatch = vi.fn()
     await find(argumentOf())

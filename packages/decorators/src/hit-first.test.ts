@@ -1,11 +1,11 @@
-/** Calls that look for their hit first, against the same calls in a cache where each builds its options and pins its arguments. */
+/** Compares the hit fast path with the general path, where every call builds its options and snapshots its arguments. */
 import { aroundTransaction, TTLCache, verifyHits } from '@mtaio/core'
 import { ManualClock } from '@mtaio/core/testing'
 import fc from 'fast-check'
 import { describe, expect, it, vi } from 'vitest'
 import { cachedMethod, withCache } from './index.js'
 
-/** `withCache` finds its `getOrSet` replaced, and that finds options that are no object literal. */
+/** Disables both fast paths: `withCache` sees an overridden `getOrSet`, which gets options that aren't an object literal. */
 class PreparingCache extends TTLCache {
   override getOrSet(key: string, load?: any, options: any = {}): Promise<any> {
     return super.getOrSet(key, load, Object.assign(Object.create(null), options))
@@ -58,7 +58,7 @@ function decorate(prototype: object, decorator: any) {
   Object.defineProperty(prototype, 'find', descriptor)
 }
 
-/** An application that logs all that it can observe. */
+/** Creates an application that logs everything it can observe. */
 function application(
   Cache: typeof TTLCache,
   inheritTags: boolean,
@@ -117,7 +117,7 @@ function application(
     if (action === 'invalidate') return find.invalidate(...args)
     if (action === 'refresh') return find.refresh(...args)
     if (action === 'replace') return cache.set(find.keyOf(...args), 'without a fingerprint')
-    // Each of the others is made on what is mostly a hit.
+    // Warm the key, so that the remaining actions usually hit.
     await (target % 3 === 0 ? getOrSet(undefined) : call())
     if (action === 'transaction') return aroundTransaction(cache, call)
     if (action === 'page') return cache.getOrSet(`page${variant % 3}`, call)
@@ -129,7 +129,7 @@ function application(
   return async (steps: readonly Step[]) => {
     for (const each of steps) {
       log.push(await step(each).catch((error) => `${error}`))
-      // Lets refreshes in the background end.
+      // Let background refreshes finish.
       await new Promise(setImmediate)
     }
     const entries = [...cache.sync.keys()].map((key) => [key, cache.sync.getEntry(key)])
@@ -147,7 +147,7 @@ interface Step {
 }
 
 it.each([1, 2, 3, 4, 5, 6, 7, 8, 9, 10])(
-  'law: looking for the hit first changes no outcome (seed %i)',
+  'the hit fast path matches the general path over 500 random operations (seed %i)',
   async (seed) => {
     const number = (max: number) => fc.noBias(fc.nat(max))
     const step = fc.record({ action: fc.noBias(fc.constantFrom(...ACTIONS)), target: number(29), variant: number(59) })
@@ -161,7 +161,7 @@ it.each([1, 2, 3, 4, 5, 6, 7, 8, 9, 10])(
   },
 )
 
-describe('a hit of withCache', () => {
+describe('a withCache hit', () => {
   async function warm(cache: TTLCache) {
     const tags = vi.fn(() => ['users'])
     const source = vi.fn(async (_query: object) => 'Ada')
@@ -170,7 +170,7 @@ describe('a hit of withCache', () => {
     return { find: () => find({ id: 7 }), tags, source }
   }
 
-  it('does not call `tags`, and ends with the TTL', async () => {
+  it('skips the `tags` callback until the entry expires', async () => {
     const clock = new ManualClock()
     const { find, tags } = await warm(new TTLCache({ clock }))
     clock.advance(999)
@@ -181,7 +181,7 @@ describe('a hit of withCache', () => {
     expect(tags).toHaveBeenCalledTimes(2)
   })
 
-  it('is seen by a spy that comes later', async () => {
+  it('calls a getOrSet spy that was installed after the function was wrapped', async () => {
     const cache = new TTLCache()
     const { find } = await warm(cache)
     const spy = vi.spyOn(cache, 'getOrSet')
@@ -189,7 +189,7 @@ describe('a hit of withCache', () => {
     expect(spy).toHaveBeenCalledTimes(1)
   })
 
-  it('is seen by a proxy that binds the methods', async () => {
+  it("calls getOrSet through a Proxy that wraps the cache's methods", async () => {
     let calls = 0
     const get = (cache: any, name: PropertyKey) => {
       if (typeof cache[name] !== 'function') return cache[name]
@@ -202,7 +202,7 @@ describe('a hit of withCache', () => {
     expect(calls).toBe(2)
   })
 
-  it('is seen by `postGet`', async () => {
+  it('is transformed by the postGet hook', async () => {
     class Shouting extends TTLCache {
       override postGet(_key: string, value: string | undefined) {
         return value?.toUpperCase()
@@ -211,7 +211,7 @@ describe('a hit of withCache', () => {
     expect(await (await warm(new Shouting())).find()).toBe('ADA')
   })
 
-  it('is seen by `verifyHits`', async () => {
+  it('is checked against the source by verifyHits', async () => {
     const cache = new TTLCache()
     const { find, source } = await warm(cache)
     const stop = verifyHits(cache, { share: 1 })
@@ -221,7 +221,7 @@ describe('a hit of withCache', () => {
     expect(source).toHaveBeenCalledTimes(2)
   })
 
-  it('is refused by a closed namespace', async () => {
+  it('rejects after its namespace is closed', async () => {
     const users = new TTLCache().namespace('users')
     const { find } = await warm(users as TTLCache)
     await users.close()

@@ -1,4 +1,4 @@
-/** The options of a decorated method get its instance as `this`. */
+/** A decorated method's option callbacks receive the instance as `this`. */
 import { TTLCache } from '@mtaio/core'
 import { describe, expect, it } from 'vitest'
 import { conventions } from '../test-support/compile.js'
@@ -60,7 +60,7 @@ describe.each(conventions)('$name', ({ run }) => {
     return { cache, users, admin, keyOf: decorators.cachedMethod(users, users.find).keyOf }
   }
 
-  it('the options of withCache and cacheEvict get the instance', async () => {
+  it('binds `this` to the instance in withCache and cacheEvict option callbacks', async () => {
     const { cache, users, keyOf } = open()
     for (const id of [7, 7, 0, 0]) await users.find(id)
     const entry = await cache.getEntry(keyOf(7))
@@ -70,14 +70,14 @@ describe.each(conventions)('$name', ({ run }) => {
     expect([...cache.sync.keys()]).toEqual([])
   })
 
-  it('a page follows the tags of a call that `when` keeps from the cache', async () => {
+  it("passes a method's tags to the parent entry even when `when` bypasses the cache", async () => {
     const { cache, users } = open({ inheritTags: true })
     users.isOn = false
     await cache.getOrSet('page', () => users.find(7))
     expect((await cache.getEntry('page'))?.tags).toContain('row:7')
   })
 
-  it("cachePut passes its instance to its own options, and to those of its class's reader", async () => {
+  it("cachePut binds `this` in its own callbacks and those of the class's withCache method", async () => {
     const { cache, users, keyOf } = open()
     await users.save({ id: 7, name: 'Ada' })
     const entry = await cache.getEntry(keyOf(7))
@@ -85,7 +85,7 @@ describe.each(conventions)('$name', ({ run }) => {
     expect([await users.find(7), users.loads]).toEqual([{ id: 7, name: 'Ada' }, 0])
   })
 
-  it('cachePut in another class does not pass its instance to a reader, and leaves no old or untagged result', async () => {
+  it("cachePut in another class leaves no stale or untagged entry when withCache's options need `this`", async () => {
     const { cache, users, admin } = open()
     await Promise.all([users.tagged(7), users.timed(7)])
     await Promise.all([admin.tagged({ id: 7, name: 'Ada' }), admin.tagged({ id: 8 }), admin.timed({ id: 7 })])

@@ -11,10 +11,10 @@ const decorators: Record<string, unknown> = {
   cacheEvict: cacheEvict(new TTLCache(), { all: true }),
 }
 
-describe.each(Object.entries(decorators))('metadata and properties under %s', (_name, decorator) => {
+describe.each(Object.entries(decorators))('with %s, Reflect metadata entries', (_name, decorator) => {
   const cached = decorator as <F extends object>(fn: F) => F
 
-  it('stay on a wrapped function', () => {
+  it('are copied from the original function to its wrapper', () => {
     const original = async () => 1
     const key = Symbol('key')
     Reflect.defineMetadata(key, ['guard'], original)
@@ -26,8 +26,8 @@ describe.each(Object.entries(decorators))('metadata and properties under %s', (_
     expect(Reflect.getMetadata(key, original)).toEqual(['guard'])
   })
 
-  it.each(conventions)('of decorators above and below stay on a method: $name', ({ run, isLegacy }) => {
-    // Adds to what is there, as `UseGuards` of NestJS does.
+  it.each(conventions)('and properties set by decorators above and below are preserved: $name', ({ run, isLegacy }) => {
+    // Appends to the existing metadata, like NestJS's `UseGuards`.
     const mark = (name: string) => (target: object, _context: unknown, descriptor?: PropertyDescriptor) => {
       const fn = isLegacy ? descriptor!.value : target
       Reflect.defineMetadata('marks', [...(Reflect.getMetadata('marks', fn) ?? []), name], fn)

@@ -9,7 +9,7 @@ function fibonacciByLoop(n: number): bigint {
   return current
 }
 
-it('a memoized Fibonacci function answers at 10,000, and computes each number once', async () => {
+it('a memoized Fibonacci function recurses 10,000 levels and computes each number once', async () => {
   let calls = 0
   const fibonacci: (n: number) => Promise<bigint> = withCache(new TTLCache(), { namespace: 'fibonacci' })(
     async (n: number): Promise<bigint> => {
@@ -21,7 +21,7 @@ it('a memoized Fibonacci function answers at 10,000, and computes each number on
   expect(calls).toBe(10_001)
 })
 
-it('so does one that takes an object, and requests both numbers at once', async () => {
+it('a memoized Fibonacci function with object arguments and concurrent calls computes each number once', async () => {
   let calls = 0
   const cached = withCache(new TTLCache(), { namespace: 'fibonacci', ttl: 60, timeout: 60, tags: () => ['numbers'] })
   const fibonacci: (query: { n: number }) => Promise<bigint> = cached(async ({ n }: { n: number }): Promise<bigint> => {

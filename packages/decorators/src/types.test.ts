@@ -26,7 +26,7 @@ describe('the type of a wrapped function', () => {
     expect(await echo('a')).toBe('a')
   })
 
-  it('is that of the function, with controls of the same parameters', async () => {
+  it('matches the original, with the same parameters for invalidate, refresh, and keyOf', async () => {
     const cached = withCache(anything)(findUser)
     expectTypeOf(cached).toExtend<typeof findUser>()
     expectTypeOf(cached.original).toEqualTypeOf<typeof findUser>()
@@ -40,7 +40,7 @@ describe('the type of a wrapped function', () => {
     cached.keyOf('7')
   })
 
-  it('is a promise where the function was synchronous', () => {
+  it('returns a promise when the original is synchronous', () => {
     const area = withCache(anything)((width: number, height: number) => width * height)
     expectTypeOf(area).toEqualTypeOf<Cached<(width: number, height: number) => Promise<number>>>()
     const first = withCache(anything)(<V>(values: V[]) => values[0])
@@ -53,7 +53,7 @@ describe('the type of a wrapped function', () => {
     expectTypeOf(evict).toEqualTypeOf<(id: string) => Promise<number>>()
   })
 
-  it('has the type of a default value for its parameter', () => {
+  it('infers parameter types from their default values', () => {
     const list = withCache(anything)(async (tenant: string, page = 1, { size = 20 } = {}) => [tenant, page, size])
     expectTypeOf(list).parameters.toEqualTypeOf<[tenant: string, page?: number, options?: { size?: number }]>()
     const sum = withCache(anything)((first = 1, ...others: number[]) => others.reduce((a, b) => a + b, first))
@@ -86,7 +86,7 @@ describe('the type of a wrapped function', () => {
     expectTypeOf(find).parameter(0).toBeNumber()
   })
 
-  it('must fit into the cache', () => {
+  it("must have a result that's assignable to the cache's value type", () => {
     withCache(users)(findUser)
     withCache(users)(async (_id: number): Promise<User | undefined> => undefined)
     // @ts-expect-error: a cache of users holds no strings
@@ -96,14 +96,14 @@ describe('the type of a wrapped function', () => {
   })
 })
 
-describe('the result of a function with a schema', () => {
+describe('the result type of a cached function with a schema', () => {
   function schemaOf<I, O>(parse: (input: I) => O): StandardSchema<I, O> {
     return { '~standard': { version: 1, validate: (value) => ({ value: parse(value as I) }) } }
   }
   const schema = schemaOf((text: string) => new Date(text))
   const joined = async (_id: number): Promise<string> => '2020-01-01'
 
-  it('is the output of the schema, also for `refresh`, a synchronous function and a namespace', async () => {
+  it("is the schema's output, even for refresh, synchronous functions, and namespace schemas", async () => {
     const cached = withCache(anything, { schema })(joined)
     const results = [
       await cached(1),
@@ -118,13 +118,13 @@ describe('the result of a function with a schema', () => {
     expectTypeOf(await maybe()).toEqualTypeOf<Date | undefined>()
   })
 
-  it('lacks what the schema strips, at any depth', () => {
+  it('omits the nested fields that the schema strips', () => {
     const idsOnly = schemaOf(({ team }: { team: User[] }) => ({ team: team.map(({ id }) => ({ id })) }))
     const cached = withCache(anything, { schema: idsOnly })(async () => ({ team: [await findUser(1)] }))
     expectTypeOf(cached).returns.resolves.toEqualTypeOf<{ team: { id: number }[] }>()
   })
 
-  it('stays that of the function if the schema only checks', () => {
+  it('is unchanged when the schema validates without transforming', () => {
     const checking = <O>() => schemaOf((value: O) => value)
     type Kept = Cached<typeof findUser>
     const wider = checking<{ id: number | string; name: string }>()
@@ -138,12 +138,12 @@ describe('the result of a function with a schema', () => {
   })
 })
 
-describe('the options', () => {
-  it('take the types of their parameters from one that names them', () => {
+describe('decorator option types', () => {
+  it("infer a callback's parameter types from another callback's annotations", () => {
     withCache(users, { tags: (id) => [`${expectTypeOf(id).toBeNumber()}`], key: (id: number) => id })(findUser)
   })
 
-  it('take the arguments of the function, or fewer, with or without their types', () => {
+  it("require key, tags, and when callbacks to be compatible with the function's parameters", () => {
     withCache(users, { key: (id) => id, when: () => true })(findUser)
     withCache(users, { key: (id: number) => id, tags: (id: number | string) => [`${id}`] })(findUser)
     withCache(users, { key: (id: number, options?: { deep: boolean }) => [id, options?.deep] })(findUser)
@@ -157,7 +157,7 @@ describe('the options', () => {
     withCache(users, { tags: (id: number) => [id] })(findUser)
   })
 
-  it('take the result of the function, whatever the cache holds', () => {
+  it("require ttl and unless callbacks to accept the function's result", () => {
     withCache(users, { unless: (user) => user.name === '' })(findUser)
     const token = async () => ({ expires_in: 60 })
     withCache(anything, { ttl: (given: Token) => given.expires_in })(token)
@@ -168,14 +168,14 @@ describe('the options', () => {
     withCache(anything, { ttl: (given: Token) => given.expires_in })(findUser)
   })
 
-  it('may stand in a variable, and none is misspelt', () => {
+  it('accept a WithCacheOptions variable, and reject misspelled options', () => {
     const options: WithCacheOptions<User> = { ttl: '5m' }
     withCache(users, options)(findUser)
     // @ts-expect-error: the option is `ttl`
     expect(() => withCache(users, { ttl: 5, tll: 5 })).toThrow()
   })
 
-  it('of companions take the same arguments', () => {
+  it("require cachePut and cacheEvict callbacks to match the function's parameters", () => {
     const save = async (user: User) => user
     cachePut(users, { namespace: 'user', key: (user: User) => user.id })(save)
     cacheEvict(users, { namespace: 'user', key: (user: User) => user.id, tags: (user: User) => [user.name] })(save)

@@ -1,4 +1,4 @@
-/** The dashboard's page, built into a folder as the package has it. */
+/** Builds the dashboard page into a directory, with the same layout as in the package. */
 import { copyFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'

@@ -1,17 +1,17 @@
-/** The contract of every cache, for two clients of a `DistributedCache`. */
+/** Runs the cache contract with two `DistributedCache` clients. */
 import { type ContractCase, cacheContract } from '@mtaio/core/testing'
 import { it } from 'vitest'
 import { DistributedCache, type DistributedCacheOptions } from '../src/index.js'
 
-/** This case takes over a second on a server, so only the deep run has it there. */
+/** This case takes over a second on a server, so only the deep tests run it there. */
 export const LONG_CASE =
   'loads and tags: a load is stored after 12,000 invalidations of other tags, unless its own was among them'
 
 let namespaces = 0
 
 /**
- * Resolves when the near caches of both clients have heard of all completed changes: a server answers the ping of a subscription
- * after the messages that it has sent before.
+ * Resolves once all completed changes have reached both clients' near caches. This works because a server responds to a
+ * subscription's ping only after sending all earlier messages.
  */
 export async function settle(...caches: readonly DistributedCache[]): Promise<void> {
   await Promise.all(caches.map((cache) => cache.start()))
@@ -47,7 +47,7 @@ export function contractCases(
       const all = { namespace: `mtaio${namespaces++}`, operationTimeout: 20, clock, ...options(), ...given }
       await prepare?.(all.namespace!)
       const [cache, second] = [new DistributedCache(all), new DistributedCache(all)]
-      // Both learn the servers' time before the test moves their own.
+      // Both clients must sync with the servers' time before the test advances their clock.
       await settle(cache, second)
       return {
         cache,

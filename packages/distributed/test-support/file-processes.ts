@@ -10,9 +10,9 @@ import { buildDistributed } from '#kit/clients/build-distributed.js'
 
 export interface FileProcess {
   readonly child: ChildProcess
-  /** What it has printed so far. */
+  /** Returns the process's output so far. */
   output(): string
-  /** Resolves with that when it has ended; rejects if it has failed or written to stderr. */
+  /** Resolves with the output when the process exits. Rejects if it fails or writes to stderr. */
   readonly ended: Promise<string>
 }
 
@@ -21,7 +21,10 @@ interface StartOptions extends SpawnOptions {
   readonly command?: readonly string[]
 }
 
-/** Builds the library for this file's tests, where every user can read it. Returns what runs code that has `SqliteCache` and `path`. */
+/**
+ * Builds the library in a world-readable directory. Returns a function that runs code in a child process, with
+ * `SqliteCache` and `path` in scope.
+ */
 export function fileProcesses(): (path: string, code: string, options?: StartOptions) => FileProcess {
   const folder = mkdtempSync(join(tmpdir(), 'mtaio-build-'))
   const library = join(folder, 'sqlite.mjs')

@@ -1,4 +1,4 @@
-/** The part of a contract that a deep test repeats, if its subject differs in little from one that runs all of it. */
+/** Selects the contract cases to rerun for a setup that differs only slightly from one that runs them all. */
 import type { ContractCase } from '@mtaio/core/testing'
 import { shortForm } from '../../core/test-support/short-form.js'
 

@@ -9,7 +9,7 @@ function errorWithoutStack(error: Error): Error {
   return error
 }
 
-/** What formats 0 and 1 both return exactly, by name. */
+/** Returns the values that round-trip exactly in both formats 0 and 1, by name. */
 export function sampleValues(): Record<string, unknown> {
   const shared = { id: 1, tags: ['a'] }
   return {
@@ -37,7 +37,7 @@ export function sampleValues(): Record<string, unknown> {
   }
 }
 
-/** What only format 1 returns exactly. */
+/** Returns the values that round-trip exactly in format 1, but not in format 0. */
 export function laterSampleValues(): Record<string, unknown> {
   return { buffer: Buffer.from('abc'), specials: [Buffer.from('abc'), -0, '\ud800'] }
 }

@@ -22,7 +22,7 @@ describe('formatException', () => {
     expect(formatException(Object.assign(new Error('m'), { code: 404 }))).toBe('Error: m')
   })
 
-  it('adds a line a cause, outermost first', () => {
+  it('adds one line per cause, outermost first', () => {
     const error = new CacheLoadError('the load failed', {
       cause: new CacheConnectionError('no node can be reached', { cause: 'refused' }),
     })
@@ -33,7 +33,7 @@ describe('formatException', () => {
     ])
   })
 
-  it('ends where causes run in a circle', () => {
+  it('stops after eight causes when the cause chain is circular', () => {
     const first = new Error('first')
     const second = new Error('second', { cause: first })
     first.cause = second
@@ -61,26 +61,26 @@ describe('formatException', () => {
     { value: undefined, text: 'undefined' },
     { value: Symbol('s'), text: 'Symbol(s)' },
     { value: Object.create(null), text: '[object Object]' },
-  ])('takes any thrown value: $text', ({ value, text }) => {
+  ])("formats a thrown value that isn't an Error: $text", ({ value, text }) => {
     expect(formatException(value)).toBe(text)
   })
 })
 
 describe('wrapException', () => {
-  it('makes an error of the type, with the message and the original as its cause', () => {
+  it('creates an error of the given class with the same message and the original as its cause', () => {
     const original = new TypeError('x is no function')
     const wrapped = wrapException(original, CacheLoadError)
     expect(wrapped).toBeInstanceOf(CacheLoadError)
     expect([wrapped.message, wrapped.cause, wrapped.code]).toEqual(['x is no function', original, 'LOAD_FAILED'])
   })
 
-  it('takes another message if one is given', () => {
+  it('uses a custom message when one is given', () => {
     const original = new CacheLoadError('inner')
     const wrapped = wrapException(original, CacheLoadError, 'outer')
     expect([wrapped.message, wrapped.cause]).toEqual(['outer', original])
   })
 
-  it('leaves an error of the type, or of a subtype, as it is', () => {
+  it("returns the original error if it's already an instance of the given class", () => {
     const original = new CacheLoadError('m')
     expect(wrapException(original, CacheLoadError)).toBe(original)
     expect(wrapException(original, CacheError)).toBe(original)

@@ -21,7 +21,7 @@ import {
 const quorum = { required: 2, acknowledged: 1 }
 const batch = { succeeded: ['a'], failed: new Map([['b', new Error('no')]]) }
 
-/** The whole tree: each class, how it is made, its stable code, and its parent. */
+/** Every error class, with a factory, its stable code, and its parent class. */
 const tree = [
   { type: MTAIOError, make: () => new MTAIOError('m'), code: 'MTAIO_ERROR', parent: Error },
   { type: CacheError, make: () => new CacheError('m'), code: 'CACHE_ERROR', parent: MTAIOError },
@@ -51,7 +51,7 @@ const tree = [
 const entries = tree.map((entry) => ({ ...entry, name: entry.type.name }))
 
 describe.each(entries)('$name', ({ type, make, code, parent, name }) => {
-  it('has its name, its stable code, its message and a stack that starts with both', () => {
+  it('has the expected name, code, and message, and a stack that includes the call site', () => {
     const error = make()
     expect(error.name).toBe(name)
     expect(error.code).toBe(code)
@@ -60,7 +60,7 @@ describe.each(entries)('$name', ({ type, make, code, parent, name }) => {
     expect(error.stack).toMatch(/hierarchy\.test\.ts/)
   })
 
-  it('is an instance of its ancestors and of nothing beside them', () => {
+  it('is an instance of only its own class and its ancestors', () => {
     expect(Object.getPrototypeOf(type)).toBe(parent)
     const ancestors = new Set<unknown>()
     for (
@@ -77,26 +77,26 @@ describe.each(entries)('$name', ({ type, make, code, parent, name }) => {
     }
   })
 
-  it('has no instance among other values', () => {
+  it('fails instanceof for primitives, plain errors, and lookalike objects', () => {
     for (const value of [undefined, null, 0, '', 'x', {}, [], new Error('m'), { name, code, message: 'm' }, type]) {
       expect((value as unknown) instanceof type).toBe(false)
     }
   })
 })
 
-describe('every error', () => {
-  it('is in the tree: what the package exports has no other class', () => {
+describe('every error class', () => {
+  it('that the package exports is covered by these tests', () => {
     const classes = Object.entries(exceptions)
       .filter(([name]) => name.endsWith('Error'))
       .map(([name]) => name)
     expect(classes.toSorted()).toEqual(entries.map(({ name }) => name).toSorted())
   })
 
-  it('has a code of its own', () => {
+  it('has a unique default code', () => {
     expect(new Set(entries.map(({ code }) => code)).size).toBe(entries.length)
   })
 
-  it('keeps its cause as the standard one, whatever was thrown', () => {
+  it('sets the standard, non-enumerable cause property only when a cause is given', () => {
     const cause = new TypeError('inner')
     expect(new CacheLoadError('m', { cause }).cause).toBe(cause)
     expect(new CacheQuorumError('m', { ...quorum, cause: null }).cause).toBeNull()
@@ -105,22 +105,22 @@ describe('every error', () => {
     expect(Object.keys(new CacheError('m', { cause }))).not.toContain('cause')
   })
 
-  it('takes a more exact code where one is given', () => {
+  it('lets the code option override its default code', () => {
     expect(new CacheTransactionError('m', { code: 'CONFLICT' }).code).toBe('CONFLICT')
     expect(new CacheKeyError('m', { code: 'KEY_NOT_FOUND' }).code).toBe('KEY_NOT_FOUND')
     expect(new CacheKeyError('m', { code: undefined }).code).toBe('INVALID_KEY')
   })
 })
 
-describe('facts', () => {
-  it('are the key and the node concerned, or undefined', () => {
+describe('error details', () => {
+  it("include the key and node when they're given", () => {
     const error = new CacheSerializationError('m', { key: 'user:7', node: 'localhost:5000' })
     expect([error.key, error.node]).toEqual(['user:7', 'localhost:5000'])
     const bare = new CacheError('m')
     expect([bare.key, bare.node]).toEqual([undefined, undefined])
   })
 
-  it('are in logs once, and only where an error has them', () => {
+  it('are printed by util.inspect without duplicate causes or undefined fields', () => {
     const cause = new Error('refused')
     const causes = new Map<string, unknown>([['a:1', cause]])
     const log = inspect(new CacheConnectionError('m', { cause, causes }))
@@ -130,30 +130,30 @@ describe('facts', () => {
     expect(inspect(new CacheConnectionError('m', { cause, causes }))).toContain('Error: late')
   })
 
-  it('of a transaction are the keys that conflict', () => {
+  it('include the conflicting keys for CacheTransactionError', () => {
     expect(new CacheTransactionError('m', { keys: ['a', 'b'] }).keys).toEqual(['a', 'b'])
     expect(new CacheTransactionError('m').keys).toEqual([])
   })
 
-  it('of a connection are the causes by node', () => {
+  it("include each node's cause for CacheConnectionError", () => {
     const causes = new Map([['localhost:5000', new Error('refused')]])
     expect(new CacheConnectionError('m', { causes }).causes).toBe(causes)
     expect(new CacheTimeoutError('m', { causes }).causes).toBe(causes)
     expect([...new CacheConnectionError('m').causes]).toEqual([])
   })
 
-  it('of a quorum are how many had to answer and how many did', () => {
+  it('include the required and acknowledged counts for CacheQuorumError', () => {
     const error = new CacheQuorumError('m', { required: 3, acknowledged: 1, key: 'k' })
     expect([error.required, error.acknowledged, error.key]).toEqual([3, 1, 'k'])
   })
 
-  it('of a batch are which keys succeeded and which failed, and why', () => {
+  it("include the successful keys and each failed key's error for CacheBatchError", () => {
     const error = new CacheBatchError('m', batch)
     expect(error.succeeded).toEqual(['a'])
     expect(error.failed.get('b')).toBe(batch.failed.get('b'))
   })
 
-  it('a batch with many failures fills no log', () => {
+  it("print a CacheBatchError's cause in util.inspect, rather than all 100 failures", () => {
     const failed = new Map(Array.from({ length: 100 }, (_, key) => [`${key}`, new Error(`of ${key}`)]))
     const log = inspect(new CacheBatchError('m', { succeeded: [], failed, cause: failed.get('0') }))
     expect(log).toContain('of 0')
@@ -161,7 +161,7 @@ describe('facts', () => {
   })
 })
 
-describe("a user's own subclass", () => {
+describe('a user-defined error subclass', () => {
   class QuotaError extends CacheError {
     override readonly name = 'QuotaError'
   }
@@ -176,7 +176,7 @@ describe("a user's own subclass", () => {
     expect([error.name, error.code, error.key]).toEqual(['QuotaError', 'CACHE_ERROR', 'k'])
   })
 
-  it('keeps the ordinary rule: neither its parent nor its sibling is one', () => {
+  it("doesn't match instances of its parent or sibling classes in instanceof", () => {
     class OtherError extends CacheError {}
     expect(new CacheError('m') instanceof QuotaError).toBe(false)
     expect(new OtherError('m') instanceof QuotaError).toBe(false)

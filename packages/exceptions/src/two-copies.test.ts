@@ -38,12 +38,12 @@ describe.each([
     cjs = loadCjs(await bundle('cjs', minify))
   })
 
-  it('are two copies: their classes differ', () => {
+  it('have distinct error classes', () => {
     expect(esm.CacheError).not.toBe(cjs.CacheError)
     expect(Object.getPrototypeOf(new esm.CacheError('m'))).not.toBe(cjs.CacheError.prototype)
   })
 
-  it('recognise each other’s errors, along the whole hierarchy', () => {
+  it("recognize each other's errors in instanceof at every level of the hierarchy", () => {
     for (const [mine, yours] of [
       [esm, cjs],
       [cjs, esm],
@@ -59,7 +59,7 @@ describe.each([
     }
   })
 
-  it('keep their names and codes', () => {
+  it('preserve error names and codes', () => {
     for (const copy of [esm, cjs]) {
       const error = new copy.CacheTimeoutError('m')
       expect([error.name, error.code, String(error)]).toEqual(['CacheTimeoutError', 'TIMEOUT', 'CacheTimeoutError: m'])
@@ -74,7 +74,7 @@ describe.each([
     )
   })
 
-  it('treat a subclass of a user as JavaScript does', () => {
+  it('follow the normal instanceof rules for a user-defined subclass', () => {
     class QuotaError extends esm.CacheError {}
     const error = new QuotaError('m')
     expect((error as unknown) instanceof cjs.CacheError).toBe(true)

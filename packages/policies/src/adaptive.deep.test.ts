@@ -36,7 +36,7 @@ class Residents implements Model {
   }
 }
 
-/** The sum of the parts is the whole, and the marks are those of the keys that are tried out. */
+/** Checks that the queues hold exactly the resident entries, and that only sampled keys are marked. */
 function checkParts(policy: Adaptive, residents: Residents) {
   const { entries, trials, hashes } = inside(policy)
   const { queues } = entries
@@ -83,11 +83,11 @@ describe('Adaptive', () => {
     { what: 'arrays about to grow', capacity: 70, first: 60 },
     { what: 'slots far apart', capacity: 30, stride: 97 },
     { what: 'weights', capacity: 60, heaviest: 20 },
-  ])('is the sum of its parts: $what', ({ what: _, ...run }) => {
+  ])('keeps its queues consistent with the cached entries over random operations: $what', ({ what: _, ...run }) => {
     beside(adaptive, () => new Residents(), run, checkParts)
   })
 
-  it('is the sum of its parts when settings change', () => {
+  it('keeps its queues consistent with the cached entries while it switches settings', () => {
     const policy = new Adaptive(300)
     const residents = new Residents()
     const slotOf = new Map<number, number>()
@@ -120,30 +120,33 @@ describe('Adaptive', () => {
     expect(seen.size).toBeGreaterThan(2)
   })
 
-  it('keeps what is popular while scans pass through', () => {
+  it("beats LRU's hit ratio when hot keys alternate with scans", () => {
     const popular = zipf(4000, 3)
     let scanned = 1e6
     const trace = ids(200_000, (at) => (at % 6000 < 3000 ? popular() : scanned++))
     expect(ratio(adaptive, 400, trace)).toBeGreaterThan(ratio(lru, 400, trace) + 0.05)
   })
 
-  it.each([60, 400, 3000])('keeps nearly all that fits of a loop: %i entries', (capacity) => {
-    for (const longer of [1.2, 2, 5]) {
-      const length = Math.floor(longer * capacity)
-      const trace = ids(50 * length, (at) => at % length)
-      expect(ratio(adaptive, capacity, trace)).toBeGreaterThan((0.85 * capacity) / length)
-      expect(ratio(lru, capacity, trace)).toBe(0)
-    }
-  })
+  it.each([60, 400, 3000])(
+    'gets close to the best possible hit ratio on a loop larger than the cache: %i entries',
+    (capacity) => {
+      for (const longer of [1.2, 2, 5]) {
+        const length = Math.floor(longer * capacity)
+        const trace = ids(50 * length, (at) => at % length)
+        expect(ratio(adaptive, capacity, trace)).toBeGreaterThan((0.85 * capacity) / length)
+        expect(ratio(lru, capacity, trace)).toBe(0)
+      }
+    },
+  )
 
-  it('hits about as often as LRU where keys come back soon', () => {
+  it("matches LRU's hit ratio within one percentage point on recency-biased traffic", () => {
     const random = seededRandom(4)
-    // Of the latest thousand, mostly of the latest few; new ones come all the time.
+    // New keys keep arriving, and requests favor the newest of the last 1,000.
     const trace = ids(200_000, (at) => Math.floor(at / 5) - Math.floor(1000 * (random(1000) / 1000) ** 2))
     expect(ratio(adaptive, 500, trace)).toBeGreaterThan(ratio(lru, 500, trace) - 0.01)
   })
 
-  it('follows requests that change in kind', () => {
+  it('beats LRU, SIEVE, and S3-FIFO, and stays close to W-TinyLFU, on a changing workload', () => {
     const popular = zipf(20_000, 5)
     const random = seededRandom(6)
     const kinds = [
@@ -158,14 +161,14 @@ describe('Adaptive', () => {
     expect(found).toBeGreaterThan(0.96 * hits('w-tinylfu'))
   })
 
-  it('does the same for the same hashes', () => {
+  it('is deterministic for the same trace', () => {
     const popular = zipf(20_000, 7)
     const trace = ids(50_000, popular)
     const options = { policy: POLICIES.adaptive, capacity: 500 } as const
     expect(simulate(trace, options)).toEqual(simulate(trace, options))
   })
 
-  it('refuses new keys where the others were requested twice, however heavy they are', () => {
+  it('rejects a heavy new entry when all existing entries have been requested twice', () => {
     const policy = new Adaptive(100)
     for (let slot = 0; slot < 100; slot++) policy.onInsert(slot, slot, 1)
     for (let slot = 0; slot < 100; slot++) policy.onHit(slot)
@@ -173,7 +176,7 @@ describe('Adaptive', () => {
     expect(policy.victim()).toBe(100)
   })
 
-  it('goes by what there is where the capacity counts entries that are weighed', () => {
+  it('sizes its queues by total weight when the capacity is an entry count', () => {
     const policy = new Adaptive(100)
     for (let slot = 0; slot < 100; slot++) policy.onInsert(slot, slot, 1000)
     expect(inside(policy).whole).toBeGreaterThanOrEqual(50_000)
@@ -181,7 +184,7 @@ describe('Adaptive', () => {
     expect(inside(policy).trials.entries).toBeLessThanOrEqual(200)
   })
 
-  it.each([100_000, 300_000])('takes at most 26 bytes an entry beyond LRU: %i entries', (capacity) => {
+  it.each([100_000, 300_000])('uses less than 26 bytes per entry more than LRU: %i entries', (capacity) => {
     const [mine, least] = [adaptive, lru].map((make) => {
       const policy = make(capacity)
       const random = seededRandom(8)
@@ -198,12 +201,12 @@ describe('Adaptive', () => {
     expect((mine! - least!) / capacity).toBeLessThan(26)
   })
 
-  it('has settings that differ', () => {
+  it('has eight distinct settings to choose from', () => {
     expect(new Set(SETTINGS.map((setting) => JSON.stringify(setting))).size).toBe(8)
   })
 })
 
-/** What the arrays of a policy, and of the structures in it, take. */
+/** Returns the total size of a policy's typed arrays, including nested ones. */
 function bytesHeld(structure: object): number {
   let bytes = 0
   for (const part of Object.values(structure)) {

@@ -4,7 +4,7 @@ import * as index from './index.js'
 import { createPolicy, EvictionPolicy, type PolicyFactory } from './index.js'
 
 describe('createPolicy', () => {
-  it('makes the basic policies', () => {
+  it('creates FIFO, LRU, and LFU policies that pick the expected victims', () => {
     const victims = [EvictionPolicy.FIFO, EvictionPolicy.LRU, EvictionPolicy.LFU].map((choice) => {
       const policy = createPolicy(choice, 10)
       for (const slot of [1, 2, 3]) policy.onInsert(slot, slot, 1)
@@ -15,7 +15,7 @@ describe('createPolicy', () => {
     expect(victims).toEqual([1, 3, 2])
   })
 
-  it('calls a factory with the capacity and returns what it made', () => {
+  it('calls a factory with the capacity and returns its policy', () => {
     const made = index.lru(1)
     const capacities: number[] = []
     const factory: PolicyFactory = (capacity) => {
@@ -28,7 +28,7 @@ describe('createPolicy', () => {
   })
 
   it.each([null, undefined, index.lru(1), () => undefined, () => ({})])(
-    'refuses anything else, and names the imports',
+    'rejects an invalid policy with an error that lists the policies to import',
     (choice) => {
       const attempt = () => createPolicy(choice as never, 10)
       expect(attempt).toThrow(CacheConfigError)
@@ -47,7 +47,7 @@ describe('createPolicy', () => {
     },
   )
 
-  it('passes on the error of a factory, and shows how to pass a class', () => {
+  it("wraps a factory's error, and suggests a factory when given a class", () => {
     const cause = new RangeError('too small')
     const factory = () => {
       throw cause
@@ -57,18 +57,18 @@ describe('createPolicy', () => {
   })
 })
 
-describe('names of policies', () => {
-  it('are taken in any case, with and without separators', () => {
+describe('policy names', () => {
+  it('are case-insensitive and ignore separators', () => {
     const names = ['LRU', ' lfu ', 'Fifo', 'SIEVE', 's3fifo', 'S3_FIFO', 'wTinyLfu', 'w-tinylfu', 'adaptive']
     const { lru, lfu, fifo, sieve, s3Fifo, wTinyLfu, adaptive } = index
     expect(names.map(index.policyNamed)).toEqual([lru, lfu, fifo, sieve, s3Fifo, s3Fifo, wTinyLfu, wTinyLfu, adaptive])
   })
 
-  it.each(['', 'lrru', 'constructor', 'x'.repeat(100_000)])('are listed where one is unknown', (name) => {
+  it.each(['', 'lrru', 'constructor', 'x'.repeat(100_000)])('are listed in the error for an unknown name', (name) => {
     expect(() => createPolicy(name as never, 10)).toThrow(/^evictionPolicy cannot be '.{0,40}': the names are lru, /)
   })
 
-  it('every member of EvictionPolicy makes a policy', () => {
+  it('in EvictionPolicy each create the matching policy', () => {
     const { SIEVE, S3FIFO, WTinyLFU, ADAPTIVE } = EvictionPolicy
     expect(Object.keys(EvictionPolicy)).toEqual(['LRU', 'LFU', 'FIFO'])
     const made = [...Object.values(EvictionPolicy), SIEVE, S3FIFO, WTinyLFU, ADAPTIVE].map(

@@ -3,7 +3,7 @@ import { describe, it } from 'vitest'
 import { POLICIES } from './index.js'
 import { policyContract } from './testing/index.js'
 
-describe.each(Object.entries(POLICIES))('%s keeps the contract', (_, make) => {
+describe.each(Object.entries(POLICIES))('%s satisfies the policy contract', (_, make) => {
   for (const { name, run } of policyContract(() => make(Number.POSITIVE_INFINITY))) it(`without bounds: ${name}`, run)
   // A store may pass its remaining capacity, which can be negative.
   for (const { name, run } of policyContract(() => make(-1))) it(`without room: ${name}`, run)

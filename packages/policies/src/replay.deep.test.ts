@@ -1,4 +1,4 @@
-/** How the policies differ: how often each hits on traces of a known kind. */
+/** Compares the policies' hit ratios on traces with known access patterns. */
 import { describe, expect, it } from 'vitest'
 import { POLICIES, type PolicyName } from './index.js'
 import { requestsOf } from './simulator/requests.js'
@@ -18,21 +18,21 @@ function ratios(keys: Int32Array): Record<PolicyName, number> {
   return Object.fromEntries(NAMES.map((name) => [name, of(name)])) as never
 }
 
-/** Draws key `k` of `keys` about as often as 1 / (k + 1). */
+/** Generates key `k` of `keys` with a frequency roughly proportional to 1 / (k + 1). */
 function zipf(keys: number, seed: number): () => number {
   const random = seededRandom(seed)
   return () => Math.floor((keys + 1) ** (random(2 ** 31) / 2 ** 31)) - 1
 }
 
-describe('replay', () => {
-  it('counts hits as one would by hand', () => {
+describe('replaying request traces', () => {
+  it('counts the expected LRU hits on a short trace', () => {
     const keys = Int32Array.of(1, 2, 1, 3, 2, 1, 1)
-    // LRU of two: 1 2, hit, 3 takes the place of 2, 2 that of 1, 1 that of 3, hit.
+    // With a capacity of 2: miss, miss, hit, 3 evicts 2, 2 evicts 1, 1 evicts 3, hit.
     expect(replay('lru', 2, keys)).toBe(2)
     expect(replay('lru', 3, keys)).toBe(4)
   })
 
-  it('never hits more often than keys were requested before', () => {
+  it('never counts more hits than there are repeated requests', () => {
     const draw = zipf(50, 1)
     const keys = Int32Array.from({ length: 2_000 }, draw)
     for (const name of NAMES) {
@@ -44,7 +44,7 @@ describe('replay', () => {
     }
   })
 
-  it('few popular keys: policies that notice them hit more than LRU', () => {
+  it('SIEVE, S3-FIFO, W-TinyLFU, and adaptive beat LRU on Zipf traffic', () => {
     const draw = zipf(20_000, 2)
     const found = ratios(Int32Array.from({ length: 100_000 }, draw))
     for (const name of ['sieve', 's3-fifo', 'w-tinylfu', 'adaptive'] as const)
@@ -52,17 +52,17 @@ describe('replay', () => {
     expect(found.lru).toBeGreaterThan(found.fifo)
   })
 
-  it('scans between: some policies keep the keys that come back', () => {
+  it('SIEVE, S3-FIFO, W-TinyLFU, and adaptive beat LRU on traffic interrupted by scans', () => {
     const draw = zipf(1_000, 3)
     let scanned = 1_000
-    // Two thousand new keys at a time, after as many requests for others.
+    // Alternate 2,000 Zipf requests with a scan of 2,000 new keys.
     const keys = Int32Array.from({ length: 100_000 }, (_, at) => (at % 4_000 < 2_000 ? draw() : scanned++))
     const found = ratios(keys)
     for (const name of ['sieve', 's3-fifo', 'w-tinylfu', 'adaptive'] as const)
       expect(found[name]).toBeGreaterThan(found.lru + 0.03)
   })
 
-  it('a loop that does not fit: LRU finds nothing, admission most of what fits', () => {
+  it("LRU and FIFO never hit on a loop twice the cache's size, while W-TinyLFU and adaptive exceed 40%", () => {
     const found = ratios(Int32Array.from({ length: 100_000 }, (_, at) => at % 1_000))
     expect(found.lru).toBe(0)
     expect(found.fifo).toBe(0)
@@ -71,7 +71,7 @@ describe('replay', () => {
     expect(found.adaptive).toBeGreaterThan(0.4)
   })
 
-  it('keys that are popular for a while: recency still counts', () => {
+  it('SIEVE, S3-FIFO, W-TinyLFU, and adaptive beat LFU when the hot keys shift over time', () => {
     const draw = zipf(2_000, 4)
     const found = ratios(Int32Array.from({ length: 100_000 }, (_, at) => 50 * Math.floor(at / 100) + draw()))
     expect(found.lfu).toBeLessThan(0.1)

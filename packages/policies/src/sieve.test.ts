@@ -3,7 +3,7 @@ import { beside, type Model } from '../test-support/model-property.js'
 import type { Policy } from './policy.js'
 import { sieve as makeSieve } from './sieve.js'
 
-/** Oldest first, each with its bit; the hand is an index. */
+/** Keeps entries oldest first, each with its visited bit. The hand is an array index. */
 class SIEVEModel implements Model {
   entries: { slot: number; visited: boolean }[] = []
   hand = 0
@@ -20,7 +20,7 @@ class SIEVEModel implements Model {
     if (index < this.hand) this.hand--
     if (this.hand === this.entries.length) this.hand = 0
   }
-  /** Where the hand comes to stand. Clears what it passes. */
+  /** Returns where the hand stops, and clears the visited bits that it passes. */
   sweep(entries: { slot: number; visited: boolean }[], from: number) {
     let hand = from
     for (; entries[hand]!.visited; hand = (hand + 1) % entries.length) entries[hand]!.visited = false
@@ -44,7 +44,7 @@ describe('SIEVE', () => {
     { what: 'few entries', capacity: 4 },
     { what: 'arrays about to grow', capacity: 68, first: 62 },
     { what: 'slots far apart', capacity: 30, stride: 97 },
-  ])('orders as its model does: $what', (run) => {
+  ])("matches a reference model's eviction order over random operations: $what", (run) => {
     beside(
       makeSieve,
       () => new SIEVEModel(),
@@ -55,7 +55,7 @@ describe('SIEVE', () => {
     )
   })
 
-  it('lets survivors stay where they are, before newcomers', () => {
+  it('evicts a new entry before entries that the hand has already passed', () => {
     const sieve = withSlots(4)
     sieve.onHit(0)
     sieve.onHit(1)
@@ -71,7 +71,7 @@ describe('SIEVE', () => {
     expect(sieve.victim()).toBe(1)
   })
 
-  it('evicts the entry at its hand if all were used', () => {
+  it('evicts the entry at the hand when every entry has been visited', () => {
     const sieve = withSlots(3)
     for (const slot of [0, 1, 2]) sieve.onHit(slot)
     expect(sieve.victim()).toBe(0)

@@ -1,12 +1,12 @@
 /**
- * A policy beside a model that a person can check by eye, over the operations that a store may ask for. For the tests of
- * this package; no part of what is published.
+ * Compares a policy with a naive model over the operations that a store can perform. This helper is only for this
+ * package's tests and isn't published.
  */
 import fc from 'fast-check'
 import { expect } from 'vitest'
 import type { Policy } from '../src/policy.js'
 
-/** What a policy should do, from scratch each time. */
+/** A policy's expected behavior, computed from scratch each time. */
 export interface Model {
   insert(slot: number, hash: number, weight: number): void
   use(slot: number): void
@@ -19,13 +19,13 @@ export interface Model {
 
 export interface Run {
   readonly capacity: number
-  /** How many come before anything else happens. */
+  /** The number of entries to insert before the random operations. */
   readonly first?: number
-  /** Arrivals take the lowest free multiple of it. */
+  /** New entries take the lowest free slot that's a multiple of this. */
   readonly stride?: number
   /** Entries weigh 1 to this much. */
   readonly heaviest?: number
-  /** Whether the capacity changes on the way. */
+  /** Whether the capacity changes during the run. */
   readonly resizes?: boolean
   readonly steps?: number
 }
@@ -97,7 +97,7 @@ class Play<P extends Resizable, M extends Model> {
     if (!policy.admits) this.shrinkTo(this.capacity - weight)
     let slot = 0
     while (residents.has(slot)) slot += run.stride ?? 1
-    // Twice as many keys as fit, so that many come back.
+    // Use twice as many keys as fit, so that many evicted keys return.
     let key = which % (2 * run.capacity)
     const taken = new Set([...residents.values()].map((resident) => resident.key))
     while (taken.has(key)) key++
@@ -130,7 +130,7 @@ class Play<P extends Resizable, M extends Model> {
     while (this.weight > weight) this.evict()
   }
 
-  /** The first of the order is the victim. */
+  /** Evicts the victim, which must be first in the eviction order. */
   private evict(): void {
     const [first] = this.policy.order()
     const victim = this.policy.victim()

@@ -1,4 +1,7 @@
-/** `aroundTransaction`: the source changes when the database commits, so the calls inside count as changes that begin then. */
+/**
+ * Simulates `aroundTransaction`. The data source changes at commit, so calls inside the transaction are recorded as
+ * changes that start then.
+ */
 import { aroundTransaction } from '@mtaio/core'
 import { CacheLoadError, CacheSerializationError } from '@mtaio/exceptions'
 import { type Call, isAmongOriginals } from '../recording/call.js'

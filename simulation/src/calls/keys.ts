@@ -1,4 +1,4 @@
-/** The few names that the calls of a history fight over. */
+/** The small set of keys and other names that simulated calls contend for. */
 import { ORIGINALS } from '../recording/call.js'
 
 /**

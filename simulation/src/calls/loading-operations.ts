@@ -1,4 +1,4 @@
-/** The calls that may load, and the decorators: how each is made, and what the history records of it. */
+/** Runs and records the operations that may call a loader, including the decorators. */
 
 import type { GetOrSetOptions, LoadMany } from '@mtaio/core'
 import { findNamespace } from '@mtaio/core/engine'

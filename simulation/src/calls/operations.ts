@@ -1,4 +1,4 @@
-/** Every call that a history can make, and how a client makes several of them without awaiting any. */
+/** Lists every simulated operation, and lets a client start several without awaiting them. */
 import type { StandardSchema } from '@mtaio/core'
 import type { SharedCache } from '../../../packages/distributed/src/shared-cache/types.js'
 import { optionsOf, type RecordedClient } from '../recording/recorded-client.js'

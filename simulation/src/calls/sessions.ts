@@ -1,4 +1,7 @@
-/** The requests of one user, through the real `SessionStore`. A session is an original: nothing can load it again. */
+/**
+ * Simulates one user's requests through the real `SessionStore`. Sessions are `originals` entries, which can't be
+ * reloaded.
+ */
 import { promisify } from 'node:util'
 import type { SessionData } from 'express-session'
 import { SessionStore } from '../../../packages/core/src/adapters/express-session.js'

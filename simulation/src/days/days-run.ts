@@ -1,7 +1,7 @@
 /**
- * One history that lasts days, judged by this promise: five seconds after the last fault has ended, no client reads a value that an
- * acknowledged change has replaced, deleted or invalidated. With a strict majority that holds at all times. A server that was away
- * costs no entry that another server has, and neither does an operator's maintenance.
+ * Runs a multi-day history and checks this guarantee: five seconds after the last failure ends, no client reads a value
+ * that an acknowledged change replaced, deleted, or invalidated. With strict majority quorums, that holds at all times.
+ * Neither an outage nor maintenance may lose an entry that another server has.
  */
 import { CacheError } from '@mtaio/exceptions'
 import { INVALIDATION_TTL } from '../../../packages/distributed/src/redis/format/marker.js'

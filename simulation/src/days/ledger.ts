@@ -1,4 +1,6 @@
-/** What each key may hold, by the changes that were acknowledged. The calls of a history of days never overlap. */
+/**
+ * Tracks the values that each key may hold, given the acknowledged changes. Calls in a multi-day history never overlap.
+ */
 import { broken, type Violation } from '../rules/violation.js'
 
 export interface Entry {

@@ -1,4 +1,7 @@
-/** Draws what an operator does to independent servers, beside jobs that exit. None of it may cost an entry that has copies. */
+/**
+ * Generates maintenance on standalone servers, such as restarts and resizing, while short-lived jobs run. Maintenance
+ * must not lose a replicated entry.
+ */
 import type { SeededRandom } from '../seeded-random.js'
 import { type Call, DAY, drawVisit, MINUTE, type PhaseFault, type Visit } from './plan.js'
 

@@ -1,4 +1,4 @@
-/** Draws a history that lasts days: phases of a few calls, with or without a fault, and long pauses between them. */
+/** Generates a multi-day history: short phases of calls, with or without a failure, separated by long pauses. */
 import { COUNTER, KEYS, PREFIXES, TAGS } from '../calls/keys.js'
 import type { Scenario } from '../scenarios.js'
 import type { SeededRandom } from '../seeded-random.js'

@@ -1,4 +1,4 @@
-/** Where the entries of a history are, and what can go wrong there: on servers, in a file, or in memory. */
+/** The common interface for a history's backend (servers, SQLite, or memory) and the failures that it can have. */
 import type { Cache } from '@mtaio/core'
 import type { TroubleKind } from '../recording/trouble.js'
 import type { Settings } from './client.js'

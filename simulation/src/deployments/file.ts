@@ -1,4 +1,6 @@
-/** Processes that share a real SQLite file, in virtual time. In an outage another program holds its lock. */
+/**
+ * Simulates processes that share a real SQLite file, in virtual time. During an outage, another program holds the lock.
+ */
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'

@@ -1,4 +1,4 @@
-/** One cache in memory: the real one, or the reference that the model tests compare all caches with. */
+/** The in-memory backend: either the real `TTLCache` or the reference implementation from the model-based tests. */
 import { type Cache, TTLCache } from '@mtaio/core'
 import type { ManualClock } from '@mtaio/core/testing'
 import { ReferenceCache } from '../../../packages/core/test-support/reference-cache.js'

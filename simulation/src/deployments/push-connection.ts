@@ -1,6 +1,6 @@
 /**
- * A simulated connection for pushes, as TCP: what is sent on it arrives in order, late, or not at all. It can be lost with or without
- * the client noticing.
+ * A simulated connection for push messages. As with TCP, messages arrive in order, but may be late or never arrive. The
+ * connection can drop with or without the client noticing.
  */
 import { CacheConnectionError, CacheTimeoutError } from '@mtaio/exceptions'
 import { errorOfReply } from '../../../packages/distributed/src/redis/transport/errors.js'

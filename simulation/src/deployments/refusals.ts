@@ -1,9 +1,10 @@
 /**
- * Makes a node refuse writes as Redis does when it is full under `noeviction` (`OOM`), or cannot save to disk (`MISCONF`).
+ * Makes a simulated server reject writes as Redis does when it's full under `noeviction` (`OOM`) or can't save to disk
+ * (`MISCONF`).
  *
- * A node has no Lua, and its native scripts never meet such a refusal. So this file repeats what the scripts in
- * `redis/format/scripts.ts` do about one. A full Redis refuses a script's first write if that may need memory, and allows all later
- * ones. `refusals.deep.test.ts` compares the result with a real server.
+ * Simulated servers don't run Lua, and their native scripts never get these errors, so this file reimplements how the
+ * scripts in `redis/format/scripts.ts` handle them. A full Redis rejects a script's first write if it may need memory,
+ * but allows all later writes. `refusals.deep.test.ts` compares the result with a real server.
  */
 import type { NodeEngine } from '../../../packages/distributed/src/embedded/engine.js'
 import type { RequestReader } from '../../../packages/distributed/src/embedded/protocol.js'

@@ -22,12 +22,12 @@ async function brokenRules(change: 'commit' | 'set', error: Error, answer: strin
 const refusal = new CacheConnectionError('cannot connect')
 const unknown = new CacheTransactionError('no answer', { code: 'UNKNOWN_OUTCOME' })
 
-it('a refused commit keeps the old value, and a failed set must not', async () => {
+it('the checker allows reading the previous value after a rejected commit, but not a failed set', async () => {
   expect(await brokenRules('commit', refusal, 'old')).toEqual([])
   expect(await brokenRules('set', refusal, 'old')).toEqual(['stale-read'])
 })
 
-it('the value of a failed commit may be read only if its outcome is unknown', async () => {
+it("the checker allows reading a failed commit's value only if the outcome is unknown", async () => {
   expect(await brokenRules('commit', refusal, 'new')).toEqual(['invention'])
   expect(await brokenRules('commit', unknown, 'new')).toEqual([])
 })

@@ -1,6 +1,6 @@
 /**
- * The numbers under the counter's key tell how they came about. Each increment adds another power of four, so it has a digit of its
- * own in base four, which says how often it was added. A number that is set lies above all those digits.
+ * Encodes a counter's history in its value. Each increment adds a different power of four, so its base-4 digit shows
+ * how many times it was applied. Values written by `set` use only the higher digits.
  */
 
 /** So many digits leave twelve bits of a safe integer for the numbers that are set. */

@@ -1,4 +1,7 @@
-/** What a fault does to the callers, and for how long. Failed calls and misses need one of these as their cause. */
+/**
+ * Describes how an injected failure affects callers, and for how long. The checkers use this to explain failed calls
+ * and misses.
+ */
 import type { Call } from './call.js'
 
 /**

@@ -1,4 +1,7 @@
-/** Counts the entries that are lost although no call has named them since the history began. An empty cache passes most other rules. */
+/**
+ * Checks that bystanders (entries that no call has touched since setup) survive. An empty cache would pass most other
+ * rules.
+ */
 import type { Call } from '../recording/call.js'
 import { lostWrites } from './lost-writes.js'
 import type { Tolerances } from './stale-reads.js'

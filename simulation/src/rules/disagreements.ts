@@ -1,4 +1,4 @@
-/** Checks that all clients read the same after all faults have ended. */
+/** Checks that all clients read the same values after all failures have ended. */
 import type { Call } from '../recording/call.js'
 import type { Violation } from './violation.js'
 

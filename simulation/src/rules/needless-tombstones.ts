@@ -1,4 +1,4 @@
-/** Checks that a full server does not grow by what it refuses: a key that is absent gets no tombstone for a refused value. */
+/** Checks that rejected writes don't use memory on a full server, by leaving tombstones for keys that didn't exist. */
 import { CacheError } from '@mtaio/exceptions'
 import { type Call, callsOn, describeCall } from '../recording/call.js'
 import { broken, type Violation } from './violation.js'

@@ -1,4 +1,7 @@
-/** Checks that a call takes effect once at most, also if its answer is lost, and not before the earlier calls of its client. */
+/**
+ * Checks that a call takes effect at most once, even if its response is lost, and never before its client's earlier
+ * calls.
+ */
 import { type Call, describeCall, hasSaid, SOME_VALUE } from '../recording/call.js'
 import { baseIn, timesIn } from '../recording/sums.js'
 import { broken, type Violation } from './violation.js'

@@ -1,9 +1,9 @@
 /**
- * Which of two calls certainly came first. Calls that overlap may take effect either way, unless one client made both: its calls keep
- * their order, also if they are not awaited. A call of unknown outcome never ends.
+ * Defines the happens-before order of calls. Overlapping calls may take effect in either order, but one client's calls
+ * keep their order even if they aren't awaited. A call with an unknown outcome never ends.
  *
- * The source of truth is in this order, too. Each change of the cache follows a change of the source, and a load reads the source
- * when it begins. So a loaded value is out of date once a change has begun after its load.
+ * The order also covers the data source. Each cache change follows a source change, and a load reads the source when it
+ * starts. A loaded value is therefore stale once a change starts after the load did.
  */
 import type { Call } from '../recording/call.js'
 

@@ -1,4 +1,4 @@
-/** The commands on what other packages have stored. */
+/** Runs the CLI against entries that the other packages stored. */
 import { KeyvStore } from '@mtaio/core/keyv'
 import { withCache } from '@mtaio/decorators'
 import { expect, it } from 'vitest'
@@ -9,7 +9,7 @@ import { command } from '#kit/servers/redis-topologies.js'
 
 const mtaio = useCommand()
 
-it.runIf(requireRedis())('a user who may only read sees the entries of withCache and of an adapter', async () => {
+it.runIf(requireRedis())('the CLI lets a read-only Redis user list and read withCache and Keyv entries', async () => {
   const server = await startRedisServer()
   await command(server, 'ACL', 'SETUSER', 'reader', 'on', '>secret', '~*', '+@read')
   const cache = openCache([server])

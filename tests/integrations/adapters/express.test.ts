@@ -80,10 +80,10 @@ describe.each<[string, () => Cache]>([
       return cache
     },
   ],
-])('servers over %s', (_kind, open) => {
+])('Express servers backed by %s', (_kind, open) => {
   beforeEach(() => open().clear())
 
-  it('keep a login when they restart, and see that of each other', async () => {
+  it('share logins and logouts, and keep a login across a restart', async () => {
     const [first, second] = [await withSessions(open()), await withSessions(open())]
     const cookie = await login(first.url)
     expect(await read(second.url, cookie)).toBe('ada')
@@ -94,7 +94,7 @@ describe.each<[string, () => Cache]>([
     expect(await read(restarted.url, cookie)).toBe('nobody')
   })
 
-  it('store a change of the cookie alone', async () => {
+  it("save the session when only its cookie's maxAge changes", async () => {
     const [first, second] = [await withSessions(open()), await withSessions(open())]
     const cookie = await login(first.url)
     await read(`${first.url}/remember`, cookie)
@@ -102,7 +102,7 @@ describe.each<[string, () => Cache]>([
     expect(await read(second.url, cookie)).toBe('ada')
   })
 
-  it('count each request once towards the limit that they share', async () => {
+  it('count each concurrent request once toward a shared rate limit', async () => {
     const limited = () => {
       const app = express()
       app.use(rateLimit({ windowMs: 3_600_000, limit: 60, store: new RateLimitStore(open()), legacyHeaders: true }))
@@ -139,11 +139,11 @@ describe.each<[string, string, () => Promise<[Cache, stop: () => Promise<unknown
       return [cache, () => node.stop()]
     },
   ],
-])('over %s', (_kind, name, open) => {
-  /** On a busy machine the time is over before the connection is refused. */
+])('Express backed by %s', (_kind, name, open) => {
+  /** On a busy machine, the operation can time out before the connection is refused. */
   const classOf = (text: string) => text.replace('CacheTimeoutError', 'CacheConnectionError')
 
-  it('requests with a session fail with the error of the cache', async () => {
+  it("fails a request that has a session with the cache's error", async () => {
     const [cache, stop] = await open()
     const { url } = await withSessions(cache)
     const cookie = await login(url)
@@ -154,7 +154,7 @@ describe.each<[string, string, () => Promise<[Cache, stop: () => Promise<unknown
   it.each([
     [true, 200, 'ok'],
     [false, 500, name],
-  ])('limiters follow their passOnStoreError: %s', async (passOnStoreError, status, text) => {
+  ])('the rate limiter honors passOnStoreError: %s', async (passOnStoreError, status, text) => {
     const [cache, stop] = await open()
     const app = express()
     app.use(

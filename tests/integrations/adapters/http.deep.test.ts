@@ -1,4 +1,4 @@
-/** HTTP stores: a write to a URL holds against every response under way, and no credential is readable on the server. */
+/** HTTP stores: a write to a URL also invalidates responses in flight, and no credential is readable on the server. */
 import { Buffer } from 'node:buffer'
 import { randomBytes } from 'node:crypto'
 import type { Cache } from '@mtaio/core'
@@ -13,7 +13,7 @@ import { KINDS, sharedCaches } from './shared-cache.js'
 
 const { open, redis } = sharedCaches()
 
-/** A server of one document, whose version each PUT raises; and a client of it for each cache. */
+/** Starts a server with one document, whose version each PUT increments, and creates a client for each cache. */
 async function serve(caches: Cache[], vary?: string) {
   const state = {
     version: 1,
@@ -45,7 +45,7 @@ describe.each(KINDS)('undici over %s', (kind) => {
     ['/a', 'Authorization'],
     ['/a?b={c}', 'Authorization'],
   ])('%s with Vary: %s', (path, vary) => {
-    it('GET, PUT, GET gives the new body, which is then cached', async () => {
+    it('a GET after a PUT returns the new body and caches it', async () => {
       const { first, state } = await serve(await open(kind), vary)
       for (let version = 1; version <= 10; version++) {
         expect(await first(path)).toBe(`version ${version}`)
@@ -55,7 +55,7 @@ describe.each(KINDS)('undici over %s', (kind) => {
     })
 
     it.each(['beforeHeaders', 'beforeEnd'] as const)(
-      'a response held %s by a PUT elsewhere is not kept',
+      "doesn't cache a response that is paused at %s while another client sends a PUT",
       async (place) => {
         const { first, second, state } = await serve(await open(kind), vary)
         const gate = new Gate()
@@ -70,7 +70,7 @@ describe.each(KINDS)('undici over %s', (kind) => {
       },
     )
 
-    it('what an earlier release has stored is read, and removed by a PUT', async () => {
+    it('serves a response that an earlier release stored, until a PUT invalidates it', async () => {
       const caches = await open(kind)
       const { url, first } = await serve(caches, vary)
       const [responses, key] = [caches[0].namespace('undici'), `GET ${url}${path.replace('{', '%7B')}`]
@@ -90,7 +90,7 @@ describe.each(KINDS)('undici over %s', (kind) => {
     })
   })
 
-  it('a PUT by an earlier release removes what this one has stored', async () => {
+  it("an earlier release's PUT invalidates a response that this release stored", async () => {
     const caches = await open(kind)
     const { url, first, state } = await serve(caches, 'Authorization')
     expect([await first('/a'), await first('/a'), state.reads]).toEqual(['version 1', 'version 1', 1])
@@ -100,12 +100,12 @@ describe.each(KINDS)('undici over %s', (kind) => {
   })
 })
 
-describe.each(KINDS)("the web's caches over %s", (kind) => {
+describe.each(KINDS)('WebCacheStorage over %s', (kind) => {
   const url = 'https://example.com/a'
   const by = (accept: string, target = url) => new Request(target, { headers: { accept } })
   const varying = (text: string) => new Response(text, { headers: { vary: 'accept' } })
 
-  it('a deleted variant stays deleted when its index was evicted before', async () => {
+  it("doesn't resurrect a Vary variant that was deleted after the URL's index was evicted", async () => {
     const [cache] = await open(kind)
     const web = await new WebCacheStorage(cache).open('v1')
     await web.put(by('x'), varying('x'))
@@ -116,7 +116,7 @@ describe.each(KINDS)("the web's caches over %s", (kind) => {
     expect(await web.matchAll(url, { ignoreVary: true })).toHaveLength(1)
   })
 
-  it('variants that are stored at once are all kept', async () => {
+  it('keeps every Vary variant when two clients store them concurrently', async () => {
     const webs = await Promise.all((await open(kind)).map((cache) => new WebCacheStorage(cache).open('v1')))
     const accepts = ['a', 'b', 'c', 'd']
     await Promise.all(accepts.map((accept, at) => webs[at % 2]!.put(by(accept), varying(accept))))
@@ -126,7 +126,7 @@ describe.each(KINDS)("the web's caches over %s", (kind) => {
   })
 
   it.each([url, `${url}?b`])(
-    'what an earlier release has stored for %s is read, replaced and deleted',
+    'reads, replaces, and deletes the responses that an earlier release stored for %s',
     async (target) => {
       const [cache] = await open(kind)
       const entries = cache.namespace('caches').namespace('=v1')

@@ -11,7 +11,7 @@ export async function listen(listener: RequestListener): Promise<string> {
   return `http://127.0.0.1:${(server.address() as AddressInfo).port}`
 }
 
-/** Holds a request at a place until the test lets it go on. */
+/** Pauses a request until the test releases it. */
 export class Gate {
   #arrive = () => {}
   open = () => {}

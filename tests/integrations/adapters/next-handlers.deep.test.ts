@@ -1,4 +1,4 @@
-/** The handlers of Next.js in caches that lose keys, and in races. tests/integrations/frameworks runs them in real servers. */
+/** The Next.js handlers under evictions and races. tests/integrations/frameworks runs them in real servers. */
 import { adaptive, type Cache, EvictionPolicy, s3Fifo, sieve, TTLCache, wTinyLfu } from '@mtaio/core'
 import { createUseCacheHandler } from '@mtaio/core/next'
 import fc from 'fast-check'
@@ -11,13 +11,13 @@ const { LRU, FIFO, LFU } = EvictionPolicy
 
 const clock = () => performance.timeOrigin + performance.now()
 
-/** Removes all that a cache holds beside the entries themselves. */
+/** Removes the revalidation metadata and keeps the entries. */
 async function loseBookkeeping(cache: Cache, names = ['next-tags', 'next-log', 'next-summaries']) {
   for (const name of names) await cache.namespace(name).clear()
 }
 
 it.each(Object.entries({ LRU, FIFO, LFU, sieve, s3Fifo, wTinyLfu, adaptive }))(
-  'no revalidated entry comes back in a full cache with the policy %s',
+  'a revalidated page never becomes a hit again in a full cache with the %s eviction policy',
   async (_name, evictionPolicy: any) => {
     // Enough new entries to evict the records of the revalidations, which are not read until the end; then the pages, too.
     for (const fillers of [10, 25, 50, 150]) {
@@ -41,7 +41,7 @@ describe.each(KINDS)('Next.js handlers over %s', (kind) => {
     return [serverOver(caches[0], context), serverOver(caches[1], context), caches[0]] as const
   }
 
-  it('a revalidated entry is never a hit, whichever bookkeeping is lost, and whenever', async () => {
+  it('never serve a revalidated entry as a hit when revalidation metadata is lost at random', async () => {
     const tag = fc.constantFrom('a', 'b', '_N_T_/x')
     const step = fc.oneof(
       fc.record({ revalidate: tag, expire: fc.constantFrom(undefined, 0, 600) }),
@@ -63,7 +63,7 @@ describe.each(KINDS)('Next.js handlers over %s', (kind) => {
           await request().revalidateTag(revalidate, expire === undefined ? undefined : { expire })
         }
         if (lose) await loseBookkeeping(cache, lose)
-        // Renders under way end with their process.
+        // Renders in flight end with their process.
         if (restart) [request, renders.length] = [serverOver(cache), 0]
         if (begin) {
           const handler = request()
@@ -82,7 +82,7 @@ describe.each(KINDS)('Next.js handlers over %s', (kind) => {
     await fc.assert(law, { numRuns: kind === 'Redis' ? 12 : 100 })
   })
 
-  it('entries stay hits through more revalidations of other tags than the log holds', async () => {
+  it('keep a page fresh when revalidations of unrelated tags overflow the revalidation log', async () => {
     const [first, second] = await twoServers()
     await first().set('/a', page('a', 'a'))
     await first().set('/b', page('b', 'b'))
@@ -91,7 +91,7 @@ describe.each(KINDS)('Next.js handlers over %s', (kind) => {
     expect([stateOf(await first().get('/a')), stateOf(await first().get('/b'))]).toEqual(['hit', 'stale'])
   })
 
-  it('revalidations that many requests make at once all hold, and no others', async () => {
+  it('apply all of 30 concurrent path revalidations without affecting another path', async () => {
     const [first, second, cache] = await twoServers()
     await first().set('data', DATA)
     const paths = many(30, '_N_T_/')
@@ -101,7 +101,7 @@ describe.each(KINDS)('Next.js handlers over %s', (kind) => {
     expect(await Promise.all([...paths, '_N_T_/other'].map(read))).toEqual([...paths.map(() => 'miss'), 'hit'])
   })
 
-  it('a page is not kept that read its data while a revalidation was on its way', async () => {
+  it("don't serve a page that read stale data while a revalidation was in flight", async () => {
     const [first, second] = await twoServers()
     for (const tag of many(8, 'tag')) {
       await first().set(tag, DATA, { tags: [tag] })
@@ -113,7 +113,7 @@ describe.each(KINDS)('Next.js handlers over %s', (kind) => {
     }
   })
 
-  it('a page with 600 tags is kept, and revalidated by the last one', async () => {
+  it('cache a page with 600 tags, and invalidate it when the last tag is revalidated', async () => {
     const [first, second, cache] = await twoServers()
     await first().set('/a', page('a', ...many(600, 'tag')))
     expect(stateOf(await second().get('/a'))).toBe('hit')
@@ -122,7 +122,7 @@ describe.each(KINDS)('Next.js handlers over %s', (kind) => {
     expect(stateOf(await first().get('/a'))).toBe('miss')
   })
 
-  it('a slow render does not replace the page that res.revalidate() has made', async () => {
+  it("don't let a slow render overwrite the page that res.revalidate() generated", async () => {
     const [first, second] = await twoServers()
     const slow = first()
     await slow.get('/a')
@@ -133,7 +133,7 @@ describe.each(KINDS)('Next.js handlers over %s', (kind) => {
     expect((await first().get('/a'))?.value.html).toBe('new')
   })
 
-  it("a result of 'use cache' stays revalidated for its path when the record of that is evicted", async () => {
+  it("keep a 'use cache' result invalid after its path's revalidation record is evicted", async () => {
     const caches = await open(kind)
     const [first, second] = caches.map((cache) => createUseCacheHandler(cache))
     const times = { stale: 30, timestamp: clock(), expire: 3600, revalidate: 900 }
@@ -143,7 +143,7 @@ describe.each(KINDS)('Next.js handlers over %s', (kind) => {
     expect([await first!.get('key', ['_N_T_/a']), !!(await first!.get('key', ['_N_T_/b']))]).toEqual([undefined, true])
   })
 
-  it('entries and revalidations of an earlier release hold', async () => {
+  it('honor the entries and revalidations that an earlier release stored', async () => {
     const [first, , cache] = await twoServers()
     const [entries, records] = [cache.namespace('next'), cache.namespace('next-tags')]
     for (const tag of ['kept', 'theirs', 'ours']) {
@@ -160,7 +160,7 @@ describe.each(KINDS)('Next.js handlers over %s', (kind) => {
   it.each([
     ['revalidated', (handler: any) => handler.revalidateTag('built')],
     ['rendered again', (handler: any) => handler.set('/built', page('new', 'built'), PAGE)],
-  ])('a page of the build that was %s stays away after evictions and a restart', async (_name, outdate) => {
+  ])("don't serve a prerendered page that was %s, even after evictions and a restart", async (_name, outdate) => {
     const context = await build()
     const [first, second, cache] = await twoServers(context)
     await first().revalidateTag('other')
@@ -174,12 +174,12 @@ describe.each(KINDS)('Next.js handlers over %s', (kind) => {
   })
 })
 
-it('a key does not lead out of the pages of the build', async () => {
+it("returns a miss for a key with '..' instead of resolving it to a prerendered file", async () => {
   const request = serverOver(new TTLCache(), await build())
   expect(await request().get('/../app/built', PAGE)).toBeNull()
 })
 
-it('revalidations hold while one of two servers is down', async () => {
+it('revalidateTag still invalidates a page while one of two replicas is down', async () => {
   const { cache, stopOne } = await twoReplicas()
   const request = serverOver(cache)
   for (const tag of ['a', 'b']) await request().set(`/${tag}`, page(tag, tag))

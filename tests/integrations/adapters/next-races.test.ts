@@ -20,7 +20,7 @@ beforeEach(() => {
   onTestFinished(() => clock.mockRestore())
 })
 
-/** Returns the cache as a shared one. Each call takes a little time, and waits for `gate` before it runs. */
+/** Makes the cache behave like a shared one. Each call takes a little time, and waits for `gate` before it runs. */
 function distant(cache: Cache, gate: () => unknown): Cache {
   const methodOf = (name: PropertyKey) => {
     if (name === 'namespace') return (inner: string) => distant(cache.namespace(inner), gate)
@@ -40,7 +40,7 @@ async function turnsOfTheLoop(count: number): Promise<void> {
 
 type Read = () => Promise<string>
 
-/** Caches as Next.js does in a render that is kept: what is stale is made anew at once. */
+/** Caches as Next.js does when it renders a cacheable page: stale entries are regenerated immediately. */
 function rendererOver(cache: Cache) {
   const request = serverOver(cache)
   const results = createUseCacheHandler(cache)
@@ -72,17 +72,17 @@ function rendererOver(cache: Cache) {
   }
 }
 
-it.each(REVALIDATIONS)('%s holds if a render comes before each of its steps', async (_name, tag, durations) => {
+it.each(REVALIDATIONS)('%s leaves no stale page when renders run between its steps', async (_name, tag, durations) => {
   const cache = new TTLCache()
   const renderer = rendererOver(distant(cache, () => {}))
   let source = 'old'
-  // Each result is made of the one before, so old data that one step lets through is handed on to the next.
+  // Each result is built from the previous one, so stale data that one step lets through propagates to the next.
   const result = (depth: number): Promise<string> =>
     depth < 0 ? renderer.fetch('data', async () => source) : renderer.useCache(`${depth}`, () => result(depth - 1))
   const seen: string[] = []
   const render = async () => {
     const depth = seen.length
-    // A result that is not there would be made of all that came before, which takes ever longer.
+    // Rebuilding a missing result from all of its predecessors would take longer with every step.
     const previous = (await createUseCacheHandler(distant(cache, () => {})).get(`${depth - 1}`, [PATH]))?.revalidate
     const make = () => renderer.useCache(`${depth}`, () => result(previous === 900 ? depth - 1 : -1))
     seen.push(await renderer.page(`/${depth}`, make))
@@ -96,7 +96,7 @@ it.each(REVALIDATIONS)('%s holds if a render comes before each of its steps', as
   expect(new Set(pages)).toEqual(new Set(['new']))
 })
 
-it('no page keeps old data, however the steps of a revalidation and of renders are delayed', async () => {
+it('no page keeps stale data when a revalidation and renders interleave with random delays', async () => {
   const revalidation = fc.constantFrom(...REVALIDATIONS)
   const law = fc.asyncProperty(fc.gen(), revalidation, async (draw, [, tag, durations]) => {
     const below = (bound: number) => draw(() => fc.noBias(fc.nat(bound - 1)))
@@ -124,7 +124,7 @@ it('no page keeps old data, however the steps of a revalidation and of renders a
   await fc.assert(law, { numRuns: 80, endOnFailure: true })
 })
 
-it('a cache that gets slower with each step does not keep a revalidation from ending', async () => {
+it('a revalidation finishes even if each cache operation is slower than the last', async () => {
   let steps = 0
   const cache = distant(new TTLCache(), () => (time += 10 * steps++))
   await serverOver(cache)().set('/a', page('old', 'a'), PAGE)
@@ -132,7 +132,7 @@ it('a cache that gets slower with each step does not keep a revalidation from en
   expect(stateOf(await serverOver(cache)().get('/a', PAGE))).toBe('stale')
 })
 
-it('the handlers of a server share a revalidation that Next.js passes to all of them, and no other', async () => {
+it("a server's handlers coalesce revalidations only if they're identical and start in the same tick", async () => {
   const step = vi.fn()
   const cache = distant(new TTLCache(), step)
   const [request, results] = [serverOver(cache), createUseCacheHandler(cache)]

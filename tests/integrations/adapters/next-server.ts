@@ -1,4 +1,4 @@
-/** What Next.js does with its handler, without Next.js. */
+/** Calls a cache handler the way Next.js does, without running Next.js. */
 import { existsSync } from 'node:fs'
 import { mkdir, mkdtemp, readFile, rm, stat, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
@@ -18,7 +18,7 @@ export const many = (count: number, prefix: string) => Array.from({ length: coun
 export const stateOf = (found: { lastModified: number } | null) =>
   !found ? 'miss' : found.lastModified < 0 ? 'stale' : 'hit'
 
-/** Returns a server: each call of it makes the handler of one request. */
+/** Simulates a server. Each call to the returned function creates the handler for one request. */
 export function serverOver(cache: Cache, context: object = {}, create = createCacheHandler, options = {}) {
   const Handler = create(cache, options)
   return (more: object = {}) => new Handler({ ...context, ...more })

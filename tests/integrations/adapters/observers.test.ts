@@ -1,4 +1,4 @@
-/** Watching a cache changes none of its figures: one seeded workload runs with and without each observer. */
+/** Observing a cache doesn't change its statistics. One seeded workload runs with and without each observer. */
 import { advise, type Cache, dump, inspect, TTLCache, verifyHits } from '@mtaio/core'
 import { meterCaches, traceCaches } from '@mtaio/core/otel'
 import { collectCaches } from '@mtaio/core/prometheus'
@@ -10,7 +10,7 @@ import { describe, expect, it, onTestFinished } from 'vitest'
 import { openCache } from '#kit/clients/open-cache.js'
 import { seededRandom } from '../../../packages/policies/src/testing/seeded-random.js'
 
-/** Starts to watch a cache, and returns how it looks at the cache between calls, if it does. */
+/** Starts observing a cache, and optionally returns a function that inspects it between calls. */
 type Observer<C> = (cache: C) => Look | undefined
 type Look = (key: string) => unknown
 
@@ -74,17 +74,17 @@ describe('a full local cache', () => {
     dump: (cache) => () => dump(cache),
   }
 
-  it.for(Object.entries(observers))('has the same figures with %s', async ([, observer]) => {
+  it.for(Object.entries(observers))('has the same statistics and events with and without %s', async ([, observer]) => {
     expect(await figuresOf(open(), CALLS, observer)).toEqual(await figuresOf(open(), CALLS))
   })
 
-  it('has the same figures with listeners', async () => {
+  it('has the same statistics and results with and without event listeners', async () => {
     expect({ ...(await figuresOf(open(), CALLS)), events: [] }).toEqual(
       await figuresOf(open(), CALLS, undefined, false),
     )
   })
 
-  it.for(['getOrSet', 'withCache'])('gets advice that has the hit rate of its calls of %s', async (call) => {
+  it.for(['getOrSet', 'withCache'])('advise() reports the actual hit ratio of %s calls', async (call) => {
     const cache = new TTLCache({ maxSize: 100, clock: new ManualClock() })
     const load = async (key: string) => key
     const find = call === 'withCache' ? withCache(cache)(load) : (key: string) => cache.getOrSet(key, () => load(key))
@@ -104,7 +104,7 @@ describe('a shared cache', () => {
     explain: (cache) => (key) => explain(cache, key),
   }
 
-  it.for(Object.entries(observers))('has the same figures with %s', async ([, observer]) => {
+  it.for(Object.entries(observers))('has the same statistics and events with and without %s', async ([, observer]) => {
     const node = new CacheNode({ port: 0 })
     await node.start()
     onTestFinished(() => node.stop())

@@ -11,7 +11,7 @@ import { KINDS, sharedCaches } from './shared-cache.js'
 const { open } = sharedCaches()
 
 describe.each(KINDS)('unstorage over %s', (kind) => {
-  it('mounts with different bases, or none, do not see or clear each other', async () => {
+  it("mounts with different base options can't read or clear each other's items", async () => {
     const [cache, other] = await open(kind)
     const bases = { none: undefined, app: 'app', users: 'app:users', odd: 'a/{b}' }
     const storage = createStorage()
@@ -27,7 +27,7 @@ describe.each(KINDS)('unstorage over %s', (kind) => {
     expect(await storage.getKeys()).toEqual([])
   })
 
-  it.each([600, '600', '10m'])('the ttl %j applies where neither an item nor its batch has one', async (ttl) => {
+  it.each([600, '600', '10m'])("uses the driver's ttl of %j unless the item or its batch sets one", async (ttl) => {
     const [cache] = await open(kind)
     const storage = createStorage({ driver: cacheDriver(cache, { ttl }) })
     await storage.setItem('default', 1)
@@ -49,7 +49,7 @@ describe.each(KINDS)('express-rate-limit over %s', (kind) => {
   it.each([
     ['very long', 'a'.repeat(70_000)],
     ['half of a surrogate pair', '\ud800'],
-  ])('limits a client whose key is %s, also with passOnStoreError', async (_name, key) => {
+  ])('limits a client whose key is %s, even with passOnStoreError', async (_name, key) => {
     const store = new RateLimitStore((await open(kind))[0])
     const app = express()
     app.use(rateLimit({ store, limit: 1, passOnStoreError: true, keyGenerator: () => key }))
@@ -58,18 +58,18 @@ describe.each(KINDS)('express-rate-limit over %s', (kind) => {
     expect([(await fetch(url)).status, (await fetch(url)).status]).toEqual([200, 429])
   })
 
-  it('skipSuccessfulRequests has given a request back when the next one is counted', async () => {
+  it('with skipSuccessfulRequests, decrements the counter before counting the next request', async () => {
     const app = express()
     const store = new RateLimitStore((await open(kind))[0])
     app.use(rateLimit({ store, limit: 1, skipSuccessfulRequests: true }))
     app.use((_, response) => void response.end())
     const url = await listen(app)
     for (let time = 0; time < 10; time++) expect((await fetch(url)).status).toBe(200)
-    // Waits for the last one, before the cache is closed.
+    // Wait for the last decrement before the cache closes.
     await store.increment('127.0.0.1')
   })
 
-  it('requests that are given back after their window let no more into the next one', async () => {
+  it('ignores decrements of a missing counter, so the next window allows no extra requests', async () => {
     const [first, second] = (await open(kind)).map((cache) => new RateLimitStore(cache))
     const late = Array.from({ length: 5 }, () => first!.decrement('a'))
     await Promise.all(late)

@@ -16,7 +16,7 @@ import { Agent, interceptors, request } from 'undici'
 import { createStorage } from 'unstorage'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 
-/** Two clients of one node, as two servers of an application have them. */
+/** Returns two clients of one node, like those of two application servers. */
 async function twoClients() {
   const node = new CacheNode({ port: 0 })
   await node.start()
@@ -39,7 +39,7 @@ async function clientOfNone() {
   return cache
 }
 
-/** A server that counts its requests, and clients of it that cache in these caches. */
+/** Starts an HTTP server that counts its requests, and creates a client for each cache. */
 async function serverAndClients(caches: readonly DistributedCache<any>[]) {
   let runs = 0
   const server = createServer((incoming, response) => {
@@ -59,7 +59,7 @@ async function serverAndClients(caches: readonly DistributedCache<any>[]) {
   }
 }
 
-it('a session takes another cookie while a server is down', async () => {
+it('SessionStore.touch updates the cookie while one of two replicas is down', async () => {
   const nodes = [new CacheNode({ port: 0 }), new CacheNode({ port: 0 })]
   for (const node of nodes) await node.start()
   const cache = new DistributedCache({ nodes: nodes.map(({ address }) => address) })
@@ -75,7 +75,7 @@ it('a session takes another cookie while a server is down', async () => {
   expect(await promisify(store.get.bind(store))('a')).toMatchObject(sessionFor(120_000))
 })
 
-it('Keyv shares entries and clears its own only', async () => {
+it("two Keyv clients share entries, and clear() keeps the cache's other keys", async () => {
   const caches = await twoClients()
   const [one, two] = caches.map((cache) => new Keyv({ store: new KeyvStore(cache) })) as [Keyv, Keyv]
   await caches[0].set('mine', 1)
@@ -96,7 +96,7 @@ it('Keyv shares entries and clears its own only', async () => {
   expect([await one.get('a'), await caches[1].get('mine')]).toEqual([undefined, 1])
 })
 
-it('unstorage shares items of every kind, raw ones included', async () => {
+it('two unstorage clients share JSON and raw items', async () => {
   const caches = await twoClients()
   const [one, two] = caches.map((cache) => createStorage({ driver: cacheDriver(cache) }))
   await one!.setItems([
@@ -111,7 +111,7 @@ it('unstorage shares items of every kind, raw ones included', async () => {
   expect(await one!.getKeys()).toEqual([])
 })
 
-it('undici shares responses and their variants', async () => {
+it('two undici clients share each Vary variant of a response, until a POST invalidates it', async () => {
   const get = await serverAndClients(await twoClients())
   expect([await get(0, 'de'), await get(0, 'fr')]).toEqual(['de 1', 'fr 2'])
   // A response is stored after its last byte was passed on.
@@ -122,7 +122,7 @@ it('undici shares responses and their variants', async () => {
   await expect.poll(() => get(1, 'de')).not.toBe(before)
 })
 
-it("the web's caches share responses", async () => {
+it('two WebCacheStorage clients share responses and cache names', async () => {
   const caches = await twoClients()
   const [one, two] = caches.map((cache) => new WebCacheStorage(cache)) as [WebCacheStorage, WebCacheStorage]
   const url = 'https://example.com/a'
@@ -132,7 +132,7 @@ it("the web's caches share responses", async () => {
   expect(await two.keys()).toEqual(['v1'])
 })
 
-it("Hono's servers share responses, and go on while the cluster is down", async () => {
+it('Hono servers share cached responses, and run the route uncached while the cache is down', async () => {
   const caches = [...(await twoClients()), await clientOfNone()]
   onTestFinished(() => void vi.unstubAllGlobals())
   let runs = 0
@@ -151,8 +151,8 @@ it("Hono's servers share responses, and go on while the cluster is down", async 
   expect([await alone(), await alone()]).toEqual(['run 2', 'run 3'])
 })
 
-describe('when no node answers', () => {
-  it('Keyv answers as on a miss, with the event error', async () => {
+describe('when the cache server is down', () => {
+  it('Keyv returns misses and emits an error event for each operation', async () => {
     const keyv = new Keyv({ store: new KeyvStore(await clientOfNone()) })
     const errors: unknown[] = []
     keyv.on('error', (error) => errors.push(error))
@@ -161,12 +161,12 @@ describe('when no node answers', () => {
     expect(errors).toHaveLength(4)
   })
 
-  it('undici sends requests to the server', async () => {
+  it('undici sends every request to the origin server', async () => {
     const get = await serverAndClients([await clientOfNone()])
     expect([await get(0, 'de'), await get(0, 'de')]).toEqual(['de 1', 'de 2'])
   })
 
-  it("the web's caches answer as on a miss", async () => {
+  it('WebCacheStorage returns a miss instead of rejecting', async () => {
     const cache = await new WebCacheStorage(await clientOfNone()).open('v1')
     await cache.put('https://example.com/', new Response('a'))
     expect(await cache.match('https://example.com/')).toBeUndefined()

@@ -1,6 +1,6 @@
 /**
- * Each adapter answers as the store that its library brings, call by call, over a local cache and over a cluster. What
- * libraries publish as test suites for stores runs in tests/integrations/frameworks.
+ * Each adapter must return the same results as its library's built-in store, call by call, over a local and a shared
+ * cache. The test suites that libraries publish for stores run in tests/integrations/frameworks.
  */
 import { Buffer } from 'node:buffer'
 import { once } from 'node:events'
@@ -40,14 +40,14 @@ afterAll(async () => {
   await node.stop()
 })
 
-/** One test a call: both stores have seen the calls above it. */
+/** Defines one test per call. The tests share state, so both stores have already received the earlier calls. */
 function answersAlike(library: string, open: (cache?: Cache) => unknown, calls: Calls, read = (found: any) => found) {
   describe.each(['TTLCache', 'DistributedCache'])(`${library} over %s`, (kind) => {
     let stores: unknown[]
     beforeAll(() => {
       stores = [open(), open(caches[kind])]
     })
-    it.each(Object.entries(calls))('%s', async (_name, call) => {
+    it.each(Object.entries(calls))("matches the library's built-in store: %s", async (_name, call) => {
       const [theirs, ours] = await Promise.all(
         stores.map(async (store) => {
           try {
@@ -177,7 +177,7 @@ answersAlike(
   (found) => JSON.parse(JSON.stringify(found ?? null, (name, value) => (name === 'resetTime' ? 'later' : value))),
 )
 
-/** A call of a session store, with its callback as a promise. */
+/** Calls a session store's method, and converts its callback to a promise. */
 const call =
   (name: string, ...args: unknown[]) =>
   (store: any) =>
@@ -207,7 +207,7 @@ answersAlike(
     clears: call('clear'),
     'counts none': call('length'),
   },
-  // The end of a session moves between two calls.
+  // A session's expiration time moves between two calls.
   (found) =>
     JSON.parse(JSON.stringify(found ?? null, (name, value) => (name === 'expires' && value ? 'later' : value))),
 )
@@ -284,7 +284,7 @@ answersAlike(
   },
 )
 
-/** What the server below answers, by path. */
+/** The test server's responses, by path. */
 const RESPONSES: Record<string, (response: ServerResponse, run: number, request: IncomingMessage) => unknown> = {
   '/plain': (response, run) => response.writeHead(200, { 'cache-control': 'max-age=60' }).end(`run ${run}`),
   '/binary': (response) => response.writeHead(200, { 'cache-control': 'max-age=60' }).end(Buffer.from([0, 255, 10])),

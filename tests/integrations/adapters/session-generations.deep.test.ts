@@ -53,7 +53,7 @@ describe.each([
     return { first, second, connect }
   }
 
-  it('changes neither the data nor the TTL after a regeneration', async () => {
+  it('rejects a stale save after the session is regenerated, and keeps the data and TTL', async () => {
     const { first, second } = await loggedIn()
     const onError = vi.fn()
     first.entries.on('error', onError)

@@ -1,4 +1,4 @@
-/** A logout holds against every request that is under way. */
+/** No request in flight can undo a logout. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { promisify } from 'node:util'
 import type { Cache } from '@mtaio/core'
@@ -49,7 +49,7 @@ describe.each(KINDS)('express-session over %s', (kind) => {
     ['is touched', (store: any, id: string) => store.touch(id, lasting(60_000))],
     ['is touched with another cookie', (store: any, id: string) => store.touch(id, lasting(120_000))],
     ['is saved', (store: any, id: string, loaded: object) => store.set(id, Object.assign(loaded, { cart: 1 }))],
-  ])('none of 100 sessions stays when it %s, and a logout follows within 20 ms', async (_name, use) => {
+  ])('a logout deletes the session even if it %s up to 20 ms earlier', async (_name, use) => {
     const [first, second] = (await open(kind)).map((cache) => promised(new SessionStore(cache))) as any[]
     let left = 0
     for (let round = 0; round < 5; round++) {
@@ -92,7 +92,7 @@ describe.each(KINDS)('express-session over %s', (kind) => {
     expect(await second!.read('/', cookie)).toBe('ada tea')
   })
 
-  it('saves that are not awaited apply in their order, and the next read sees them', async () => {
+  it('unawaited saves apply in call order, and the next read sees the last one', async () => {
     const store = promised(new SessionStore((await open(kind))[0]))
     await store.set('a', lasting(60_000))
     const loaded = await store.get('a')
@@ -113,7 +113,7 @@ describe.each(KINDS)('express-session over %s', (kind) => {
   it.each([
     [false, 3500],
     [true, 0],
-  ])('with disableTouch: %s, a request leaves its session more than %i s', async (disableTouch, least) => {
+  ])('with disableTouch: %s, a 10-minute session TTL is above %i s after a request', async (disableTouch, least) => {
     const [cache] = await open(kind)
     const server = await serve(cache, { options: { disableTouch } })
     const cookie = await server.login()

@@ -1,4 +1,4 @@
-/** The caches that adapters are tested over. Loopback hides most races, so Redis is 2 ms away. */
+/** The caches that the adapter tests use. Loopback hides most races, so a proxy adds 2 ms of latency to Redis. */
 import { randomUUID } from 'node:crypto'
 import { type Cache, TTLCache } from '@mtaio/core'
 import { DistributedCache, type DistributedCacheOptions } from '@mtaio/distributed'
@@ -10,9 +10,9 @@ import { type RedisServer, requireRedis, startRedisServer } from '#kit/servers/r
 export const KINDS = requireRedis() ? ['TTLCache', 'Redis'] : ['TTLCache']
 
 export interface DistantRedis {
-  /** Through the proxy, as `host:port`. */
+  /** The proxy's address, as `host:port`. */
   readonly address: string
-  /** Of the server itself. */
+  /** The server's own port, which bypasses the proxy. */
   readonly port: number
   readonly server: RedisServer
   readonly proxy: FaultProxy

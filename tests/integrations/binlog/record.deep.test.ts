@@ -55,7 +55,7 @@ async function record(database: MysqlServer): Promise<Recording> {
 }
 
 for (const kind of MYSQL_KINDS) {
-  it.runIf(requireMysql(kind))(`a new recording of ${kind} has the scenario's keys`, { timeout: TIMEOUT }, async () => {
+  it.runIf(requireMysql(kind))(`a live ${kind} binlog yields the expected row keys`, { timeout: TIMEOUT }, async () => {
     const recording = await record(await startMysql(kind))
     if (process.env.MTAIO_RECORD) await writeFile(pathOf(kind), JSON.stringify(recording))
     expect(await replay(recording)).toEqual(STEPS)

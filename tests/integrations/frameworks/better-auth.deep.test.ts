@@ -24,7 +24,7 @@ const storageOver = new Function('createCache', `${code}\nreturn recipe.secondar
 const ORIGIN = 'http://localhost:3000'
 const DAY = 86_400
 
-/** Stands for `createCache`, and gets the options of the recipe. */
+/** Replaces `createCache`, and receives the recipe's options. */
 type CacheFactory = (url: unknown, options: object) => Cache
 
 /** Returns an application whose requests go straight to the handler of Better Auth. */
@@ -91,7 +91,7 @@ describe.each(requireRedis() ? ['memory', 'Redis'] : ['memory'])('Better Auth ov
     expect(await Promise.all(cookies.map((cookie) => countValid([cookie])))).toEqual([0, 1, 0])
   })
 
-  it('accepts a reset token once', async () => {
+  it('accepts only one of two concurrent uses of a password reset token', async () => {
     const { post, sign, resetTokens } = openApp(await open())
     await sign('up', 'ada')
     await post('request-password-reset', { email: 'ada@example.com' })
@@ -99,7 +99,7 @@ describe.each(requireRedis() ? ['memory', 'Redis'] : ['memory'])('Better Auth ov
     expect((await Promise.all([reset(), reset()])).map(({ status }) => status).sort()).toEqual([200, 400])
   })
 
-  it('limits requests', async () => {
+  it('allows only 3 of 10 concurrent requests with a rate limit of 3', async () => {
     const rateLimit = { enabled: true, storage: 'secondary-storage', window: 600, max: 3 }
     const { post } = openApp(await open(), { rateLimit })
     const responses = await Promise.all(Array.from({ length: 10 }, () => post('sign-out', {})))
@@ -107,7 +107,7 @@ describe.each(requireRedis() ? ['memory', 'Redis'] : ['memory'])('Better Auth ov
   })
 })
 
-it.runIf(requireRedis())('Better Auth revokes the other sessions after a login has met a full server', async () => {
+it.runIf(requireRedis())('Better Auth still revokes other sessions after a login fails on a full Redis', async () => {
   const server = await startRedisServer()
   const { post, sign, countValid } = openApp(openCache([server], { operationTimeout: 20 }))
   const users = Array.from({ length: 20 }, (_, index) => `user${index}`)
@@ -123,7 +123,7 @@ it.runIf(requireRedis())('Better Auth revokes the other sessions after a login h
   expect([await countValid(earlier), await countValid(current), await countValid([bystander])]).toEqual([0, 20, 1])
 })
 
-describe.runIf(requireRedis())('a sign-out of Better Auth', () => {
+describe.runIf(requireRedis())('a Better Auth sign-out', () => {
   async function openWithTwoUsers(overrides: object = {}) {
     const server = await startRedisServer()
     const app = openApp((_url, options) => {
@@ -141,14 +141,14 @@ describe.runIf(requireRedis())('a sign-out of Better Auth', () => {
     }
   }
 
-  it('waits out a stall of five seconds, and ends the session', async () => {
+  it('still ends the session when Redis stalls for five seconds', async () => {
     const { server, signOut, sessions } = await openWithTwoUsers()
     const resume = stall(server)
     const [status] = await Promise.all([signOut(), sleep(5000).then(resume)])
     expect([status, await sessions()]).toEqual([200, [0, 1]])
   })
 
-  it('answers 200 and leaves the session if the stall outlasts the timeout, as the page warns', async () => {
+  it('responds with 200 but keeps the session when Redis stalls past the timeout, as documented', async () => {
     const { server, signOut, sessions } = await openWithTwoUsers({ operationTimeout: '100ms' })
     const resume = stall(server)
     const status = await signOut()

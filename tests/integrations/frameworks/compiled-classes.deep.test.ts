@@ -1,4 +1,4 @@
-/** What `withCache` and the option `classes` make of classes that compilers and minifiers have rewritten. */
+/** How `withCache` and the `classes` option handle classes that compilers and minifiers have rewritten. */
 import { createRequire } from 'node:module'
 import { TTLCache } from '@mtaio/core'
 import { withCache } from '@mtaio/decorators'
@@ -63,7 +63,7 @@ describe.each(Object.keys(COMPILERS))('compiled by %s', (compiler) => {
     }
     const centsOf = async ({ cents }: Money): Promise<number> => cents
 
-    it('a class without private state makes keys, and can be registered', async () => {
+    it('a class without private state works as a withCache argument and in ClassRegistry', async () => {
       for (const body of PUBLIC) {
         const [Money, cache] = [await build(body), new TTLCache()]
         const cached = withCache(cache, { namespace: 'cents' })(centsOf)
@@ -72,7 +72,7 @@ describe.each(Object.keys(COMPILERS))('compiled by %s', (compiler) => {
       }
     })
 
-    it('a class with private state is refused', async () => {
+    it('withCache rejects an argument whose class has private state', async () => {
       for (const body of PRIVATE) {
         const Money = await build(body)
         const cached = withCache(new TTLCache(), { namespace: 'cents' })(centsOf)

@@ -33,7 +33,7 @@ async function start(shared: Cache) {
   }
 }
 
-describe.each(KINDS)('with %s', (kind) => {
+describe.each(KINDS)('the Express recipe with %s', (kind) => {
   it('keeps users separate, and a new server sees their logins and logouts', async () => {
     const [first, second] = await caches.open(kind)
     const send = await start(first)
@@ -54,7 +54,7 @@ describe.each(KINDS)('with %s', (kind) => {
   })
 })
 
-it.runIf(KINDS.includes('Redis'))('fails only the requests that have a session while Redis is down', async () => {
+it.runIf(KINDS.includes('Redis'))('Express fails only requests that have a session while Redis is down', async () => {
   const redis = await startDistantRedis()
   const [cache] = await caches.open('Redis', { nodes: redis.address, operationTimeout: '2s' })
   const get = await start(cache)

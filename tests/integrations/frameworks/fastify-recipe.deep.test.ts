@@ -47,7 +47,7 @@ const manualLimits =
     for (const [path, max] of Object.entries(limits)) app.get(path, { onRequest: limiter({ max }) }, ok)
   }
 
-describe.each([...KINDS, "the plugin's own store"])('with %s', (kind) => {
+describe.each([...KINDS, "the plugin's own store"])('@fastify/rate-limit with %s', (kind) => {
   async function startServers(setup: Setup): Promise<FastifyInstance[]> {
     const shared = KINDS.includes(kind) ? await caches.open(kind) : [undefined]
     return Promise.all(shared.map((cache) => startServer(cache, setup)))
@@ -82,7 +82,7 @@ it.each(KINDS)('keeps the counts in %s when a deployment adds a limiter with oth
   expect(await countAllowed([after], '/search', '/login')).toEqual([4, 0])
 })
 
-it.runIf(KINDS.includes('Redis'))('allows requests while Redis is down', async () => {
+it.runIf(KINDS.includes('Redis'))('the Fastify rate limit recipe allows requests while Redis is down', async () => {
   const redis = await startDistantRedis()
   const [cache] = await caches.open('Redis', { nodes: redis.address, operationTimeout: '2s' })
   const app = await startServer(cache, routeLimits)
@@ -90,7 +90,7 @@ it.runIf(KINDS.includes('Redis'))('allows requests while Redis is down', async (
   expect(await countAllowed([app], '/')).toEqual([10])
 })
 
-it('limits the number of counters in memory', async () => {
+it('the Fastify rate limit recipe keeps at most 100,000 counters in memory', async () => {
   const { counts } = loadRecipe<{ counts: Cache<number> }>(RECIPE, { append: 'export { counts }' })
   for (let client = 0; client <= 100_000; client++) await counts.increment(String(client))
   expect(counts.getStats().evictions).toBe(1)

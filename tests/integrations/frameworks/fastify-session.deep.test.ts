@@ -50,7 +50,7 @@ function openBrowser() {
 }
 
 describe.each(KINDS)('@fastify/session on %s', (kind) => {
-  it.each([false, true])('keeps logins and logouts from 11.1, with disableTouch: %s', async (disableTouch) => {
+  it.each([false, true])('keeps sessions after an upgrade from 11.1, with disableTouch: %s', async (disableTouch) => {
     const [oldCache, newCache] = await open(kind)
     const before = serve(PREVIOUS, oldCache, 3_600_000, undefined, disableTouch)
     const after = serve(CURRENT, newCache, 3_600_000, undefined, disableTouch)
@@ -78,14 +78,14 @@ describe.each(SETUPS)('servers with %s on %s, maxAge %s', (plugin, kind, maxAge)
     return { gate, read, sessions: caches[0].namespace('session') }
   }
 
-  it('share logins, changes and logouts', async () => {
+  it('share logins, session changes, and logouts', async () => {
     const { read } = await loggedIn()
     expect([await read(1, '/'), await read(1, '/rename'), await read(0, '/')]).toEqual(['ada', 'grace', 'grace'])
     await read(1, '/logout')
     expect(await read(0, '/')).toBe('nobody')
   })
 
-  it('renew a session with each request', async () => {
+  it("renew a session's TTL on each request", async () => {
     const { read, sessions } = await loggedIn()
     const { value: id } = await sessions.keys().next()
     await sessions.touch(id, '10m')
@@ -99,7 +99,7 @@ describe.each(SETUPS)('servers with %s on %s, maxAge %s', (plugin, kind, maxAge)
     ['/?slow', '/rename', 'grace'],
     ['/?slow', '/login', 'nobody'],
     ['/rename?slow', '/login', 'nobody'],
-  ])('%s does not undo %s', async (slowPath, path, user) => {
+  ])("an in-flight request to %s doesn't undo a later request to %s", async (slowPath, path, user) => {
     const { read, gate } = await loggedIn()
     const slow = read(0, slowPath)
     await gate.reached

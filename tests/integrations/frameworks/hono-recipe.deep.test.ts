@@ -13,8 +13,8 @@ function start(shared?: Cache): { app: Hono; storage: WebCacheStorage } {
   return loadRecipe('hono/cache', { shared, append: 'const storage = caches; export { app, storage }' })
 }
 
-describe.each(KINDS)('with %s', (kind) => {
-  it('serves a hit that equals the miss and has no Age header', async () => {
+describe.each(KINDS)('the Hono recipe with %s', (kind) => {
+  it('returns the same response on a hit as on the miss, without an Age header', async () => {
     const [first, second] = await caches.open(kind)
     const miss = await start(first).app.request('/products')
     const hit = await start(second).app.request('/products')
@@ -48,14 +48,14 @@ describe.each(KINDS)('with %s', (kind) => {
   })
 })
 
-it('keeps at most 100 MB of responses in memory', async () => {
+it('the Hono recipe keeps at most 100 MB of responses in memory', async () => {
   const responses = await start().storage.open('products')
   const body = new Uint8Array(4 * 2 ** 20)
   for (let page = 0; page < 30; page++) await responses.put(`http://localhost/${page}`, new Response(body))
   expect((await responses.keys()).length).toBe(24)
 })
 
-it.runIf(KINDS.includes('Redis'))('responds while Redis is down', async () => {
+it.runIf(KINDS.includes('Redis'))('the Hono recipe still responds while Redis is down', async () => {
   const redis = await startDistantRedis()
   const [cache] = await caches.open('Redis', { nodes: redis.address, operationTimeout: '1s' })
   const { app } = start(cache)

@@ -12,7 +12,7 @@ describe.each(['TTLCache', 'DistributedCache'])('a NestJS application that cache
   beforeAll(async () => {
     await node.start()
     const app = compile('nest-cache/app.ts', 'tsc')
-    // Two servers share a cluster. Alone, both addresses are those of one server.
+    // Two servers share a distributed cache. With a local cache, both URLs point to the same server.
     const args = kind === 'TTLCache' ? [[app]] : [1, 2].map(() => [app, node.address])
     servers.push(...args.map((each) => startServer(process.execPath, each, {})))
     const [first, second = first] = await Promise.all(servers.map(({ url }) => url))
@@ -27,25 +27,25 @@ describe.each(['TTLCache', 'DistributedCache'])('a NestJS application that cache
   const get = async (path: string, server = 0) =>
     (await request(path, server)).json() as Promise<Record<string, unknown>>
 
-  it('answers a route from the cache, whichever server has run it', async () => {
+  it('serves a route from the cache, regardless of which server ran it', async () => {
     // The interceptor stores a response after it was sent.
     const first = await get('cached/7')
     await expect.poll(() => get('cached/7', 1)).toEqual(first)
     expect((await get('cached/8')).id).toBe('8')
   })
 
-  it('honours the TTL of a route', async () => {
+  it('runs a route again after its @CacheTTL expires', async () => {
     const { run } = await get('short')
     await expect.poll(async () => (await get('short')).run).toBeGreaterThan(run as number)
   })
 
-  it('limits the requests of a client to all servers together', async () => {
+  it('enforces one rate limit per client across all servers', async () => {
     const statuses: number[] = []
     for (const server of [0, 1, 0, 1, 0]) statuses.push((await request('limited', server)).status)
     expect(statuses).toEqual([200, 200, 200, 429, 429])
   })
 
-  it('offers the calls of cache-manager', async () => {
+  it("supports cache-manager's mset, mget, wrap, del, and clear", async () => {
     expect(await get('manager')).toEqual({ isShared: true, found: [1, null, { c: 2 }] })
   })
 
@@ -53,7 +53,7 @@ describe.each(['TTLCache', 'DistributedCache'])('a NestJS application that cache
     expect(await get('disconnect')).toEqual({ alive: true })
   })
 
-  it('goes on as on a miss when the cache is stopped, without a limit', async () => {
+  it('serves requests uncached and without rate limiting when the cache is unavailable', async () => {
     await (kind === 'TTLCache' ? get('close') : node.stop())
     const runs = [(await get('cached/9')).run, (await get('cached/9')).run] as number[]
     expect(runs[1]).toBe(runs[0]! + 1)

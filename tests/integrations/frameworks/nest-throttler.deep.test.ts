@@ -1,4 +1,4 @@
-/** `NestThrottlerStorage` beside the storage that `@nestjs/throttler` brings. */
+/** Compares `NestThrottlerStorage` with the built-in storage of `@nestjs/throttler`. */
 import { createRequire } from 'node:module'
 import { NestThrottlerStorage } from '@mtaio/core/rate-limit'
 import { DistributedCache } from '@mtaio/distributed'
@@ -24,7 +24,7 @@ async function answersOf(storage: any, key: string, ttl: number, limits: number[
   return answers
 }
 
-describe.each(KINDS)('the throttler over %s', (kind) => {
+describe.each(KINDS)('NestThrottlerStorage over %s', (kind) => {
   const expectAlike = async (key: string, ttl: number, limits: number[], blockDuration: number) => {
     const own = new ThrottlerStorageService()
     onTestFinished(() => own.onApplicationShutdown())
@@ -41,25 +41,25 @@ describe.each(KINDS)('the throttler over %s', (kind) => {
     [HOUR + 0.5, 2 * HOUR],
     [20_000 * HOUR, 20_000 * HOUR],
     [Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY],
-  ])("answers as Nest's own storage with ttl %d and blockDuration %d", async (ttl, blockDuration) => {
+  ])("matches Nest's built-in storage with ttl %d and blockDuration %d", async (ttl, blockDuration) => {
     await Promise.all(LIMITS.map((limit) => expectAlike('a', ttl, Array(5).fill(limit), blockDuration)))
   })
 
-  it('blocks a client whose limit falls, and keeps the block when it rises', () =>
+  it('blocks a client when its limit is lowered, and keeps the block when the limit is raised', () =>
     expectAlike('a', HOUR, [9, 9, 9, 1, 9], 2 * HOUR))
 
-  it.each(['a'.repeat(70_000), '\ud800'])('limits a client whose key a cache would refuse: %#', (key) =>
+  it.each(['a'.repeat(70_000), '\ud800'])('limits a client with an overlong or malformed key (case %#)', (key) =>
     expectAlike(key, HOUR, [1, 1], HOUR),
   )
 
-  it('lets in exactly the limit of the requests that two servers get at once', async () => {
+  it('allows exactly the limit when two servers receive concurrent requests', async () => {
     const storages = (await open(kind)).map((cache) => new NestThrottlerStorage(cache))
     const request = (_: unknown, at: number) => storages[at % 2]!.increment('a', HOUR, 20, HOUR, 'default')
     const records = [...(await Promise.all(Array.from({ length: 60 }, request))), await request(0, 0)]
     expect(records.filter(({ isBlocked }) => !isBlocked)).toHaveLength(20)
   })
 
-  it('fails a request whose count is not a number', async () => {
+  it("rejects with CacheValueError when the stored counter isn't a number", async () => {
     const [cache] = await open(kind)
     await cache.namespace('throttler').set('default:a', 'text')
     const increment = new NestThrottlerStorage(cache).increment('a', HOUR, 1, HOUR, 'default')
@@ -68,7 +68,7 @@ describe.each(KINDS)('the throttler over %s', (kind) => {
 })
 
 it.runIf(KINDS.includes('Redis'))(
-  'a wrong password fails requests; an outage lets them in, within the limit 0',
+  'NestThrottlerStorage rejects on a wrong password, but fails open in an outage unless the limit is 0',
   async () => {
     const server = await startRedisServer({ args: [...IN_MEMORY, '--requirepass', 'right'] })
     const storageWith = (password: string) => {

@@ -24,7 +24,7 @@ describe.each(applications)('a NestJS application compiled by %s, on %s', (compi
     return { status: response.status, headers: response.headers, body: text.startsWith('{') ? JSON.parse(text) : text }
   }
 
-  it.each(['guard-below', 'guard-above'])('guards a cached route, with the %s the cache', async (route) => {
+  it.each(['guard-below', 'guard-above'])("enforces a cached route's guard (decorator order: %s)", async (route) => {
     expect((await get(`routes/${route}`)).status).toBe(403)
     const answers = [await get(`routes/${route}`, { role: 'admin' }), await get(`routes/${route}`, { role: 'admin' })]
     expect(answers).toMatchObject([
@@ -34,7 +34,7 @@ describe.each(applications)('a NestJS application compiled by %s, on %s', (compi
     expect((await get(`routes/${route}`, { role: 'guest' })).status).toBe(403)
   })
 
-  it('keeps path, pipes, interceptors, status and headers of a route', async () => {
+  it("preserves a cached route's path, pipes, interceptors, status, and headers", async () => {
     const first = await get('routes/everything/7')
     expect(first).toMatchObject({ status: 202, body: { wrapped: { id: 7, type: 'number', run: 1 } } })
     expect(first.headers.get('x-kept')).toBe('yes')
@@ -45,7 +45,7 @@ describe.each(applications)('a NestJS application compiled by %s, on %s', (compi
     expect((await get('routes/everything/seven')).status).toBe(400)
   })
 
-  it('tells queries apart, as they come or as a pipe makes instances of them', async () => {
+  it('caches each query string separately, with plain and pipe-transformed arguments', async () => {
     for (let time = 0; time < 2; time++) {
       const [first, second] = [await get('routes/filtered?page=1'), await get('routes/filtered?page=2')]
       expect(first.body).toEqual({ query: { page: '1' }, isFilter: true, run: 1 })
@@ -53,13 +53,13 @@ describe.each(applications)('a NestJS application compiled by %s, on %s', (compi
     }
   })
 
-  it('uses the injected cache of a service', async () => {
+  it("caches and evicts results in a service's injected cache", async () => {
     for (let time = 0; time < 2; time++) expect((await get('services/users/7')).body).toEqual({ id: '7', run: 1 })
     await get('services/users/7/remove')
     expect((await get('services/users/7')).body).toEqual({ id: '7', run: 2 })
   })
 
-  it('keeps tenants apart in services that live for one request', async () => {
+  it("keeps tenants' entries separate in a request-scoped service", async () => {
     const [north, south] = [{ tenant: 'north' }, { tenant: 'south' }]
     for (let time = 0; time < 2; time++) {
       expect((await get('services/orders/1', north)).body).toEqual({ ...north, page: '1', run: 1 })

@@ -23,13 +23,13 @@ const edgeFolder = fileURLToPath(new URL('next-edge', import.meta.url))
 const next = fileURLToPath(new URL('node_modules/next/dist/bin/next', import.meta.url))
 
 let runs = 0
-/** What the answers of the source wait for. */
+/** The data source waits for this promise before it responds. */
 let gate = Promise.resolve()
 const answer = async (response: ServerResponse, text: string) => {
   await gate
   response.end(text)
 }
-/** What the source answers under `/version`. */
+/** The data source's response to `/version`. */
 let version = 'old'
 const source = createServer(({ url }, response) => {
   void answer(response, url!.startsWith('/version') ? version : `run ${++runs}`)
@@ -42,13 +42,13 @@ const outputs = new Map<string, () => string>()
 beforeAll(async () => {
   if (KINDS.includes('Redis')) redis = await startDistantRedis()
   if (redis) {
-    // The builds come to a cache with a past: its log has dropped rows, and names a tag of a prerendered page.
+    // The builds start with a used cache: its log has dropped rows, and contains a prerendered page's tag.
     const cache = new DistributedCache({ nodes: redis.address, operationTimeout: '20s' })
     await new (createCacheHandler(cache))().revalidateTag([...many(6000, 'past'), 'built-kept'])
     await cache.close()
   }
   for (const cwd of [folder, edgeFolder]) {
-    // Without Redis, as where images of an application are built. Only the build is told its deployment's ID.
+    // Build without Redis, as a container image build would. Only the build receives the deployment ID.
     const env = { ...environment(), PHASE: 'build', NEXT_DEPLOYMENT_ID: cwd === folder ? 'monday' : 'tuesday' }
     execFileSync(process.execPath, [next, 'build'], { cwd, stdio: 'pipe', env })
   }
@@ -88,14 +88,14 @@ async function read(server: string, path: string): Promise<string> {
   return /<p[^>]*>(.*?)<\/p>/.exec(text)?.[1] ?? text
 }
 
-/** Next.js answers before it has passed a revalidation on, so this also revalidates a page, and waits for that. */
+/** Next.js responds before it forwards a revalidation, so this also revalidates `/witness` and waits for it to change. */
 async function revalidate(server: string, query: string): Promise<void> {
   const before = await settled(server, '/witness')
   await read(server, `/revalidate?${query}&witness`)
   await expect.poll(() => read(server, '/witness'), PATIENCE).not.toBe(before)
 }
 
-/** Returns a page once it is kept: Next.js also answers before it has stored the data of a page. */
+/** Returns a page once it's cached. Next.js responds before it has stored a page's data. */
 async function settled(server: string, path: string): Promise<string> {
   let page = await read(server, path)
   const isKept = async () => {
@@ -118,7 +118,7 @@ const PAGES = [
   ["a function with 'use cache: remote'", '/remote', 'revalidate?tag=remote'],
 ] as const
 
-describe.each(KINDS)('over %s', (kind) => {
+describe.each(KINDS)('Next.js servers over %s', (kind) => {
   let first: string
   let last: string
   beforeAll(async () => {
@@ -127,7 +127,7 @@ describe.each(KINDS)('over %s', (kind) => {
     last = servers.at(-1)!
   })
 
-  it.each(['/built/kept', '/built-old/kept', '/feed'])('%s is served as it was prerendered', async (path) => {
+  it.each(['/built/kept', '/built-old/kept', '/feed'])('%s is served from the prerendered build', async (path) => {
     const built = await read(first, path)
     expect(built).toMatch(/^build /)
     await revalidate(last, 'tag=unrelated')
@@ -135,7 +135,7 @@ describe.each(KINDS)('over %s', (kind) => {
     expect((await fetch(last + path)).headers.get('x-nextjs-cache')).toBe('HIT')
   })
 
-  it('a prerendered page has its data for navigation and prefetching, and a fallback is served', async () => {
+  it('prerendered routes serve their navigation and prefetch payloads, headers, and fallbacks', async () => {
     const built = await read(first, '/built/kept')
     const payload = async (headers: Record<string, string>) => (await fetch(`${first}/built/kept`, { headers })).text()
     expect(await payload({ rsc: '1' })).toContain(built)
@@ -152,7 +152,7 @@ describe.each(KINDS)('over %s', (kind) => {
     ['/built/stale', '/revalidate?tag=built-stale&profile=max'],
     ['/built/path', '/revalidate?path=/built/path'],
     ['/built-old/renewed', '/api/renew?path=/built-old/renewed'],
-  ])('%s of the build is revalidated, and stays so when its successor is evicted', async (path, revalidation) => {
+  ])('the prerendered %s stays invalid after its revalidated replacement is evicted', async (path, revalidation) => {
     expect(await read(first, path)).toMatch(/^build /)
     await read(last, revalidation)
     await expect.poll(() => read(first, path), PATIENCE).toMatch(/^server /)
@@ -160,14 +160,14 @@ describe.each(KINDS)('over %s', (kind) => {
     expect(await read(first, path)).not.toMatch(/^build /)
   })
 
-  it('a page of the build that was revalidated does not return with a new server', async () => {
+  it("a newly started server doesn't serve a prerendered page that was already revalidated", async () => {
     await revalidate(first, 'tag=built-restart')
     const restarted = await start(kind)
     expect(await read(restarted, '/built/restart')).toMatch(/^server /)
     expect(await read(restarted, '/built/kept')).toMatch(/^build /)
   })
 
-  it('routes of the edge runtime share and revalidate their data', async () => {
+  it('edge runtime routes share and revalidate cached data', async () => {
     const one = await start(kind, edgeFolder)
     const two = kind === 'Redis' ? await start(kind, edgeFolder) : one
     const before = await settled(one, '/edge')
@@ -176,7 +176,7 @@ describe.each(KINDS)('over %s', (kind) => {
     await expect.poll(() => read(one, '/edge'), PATIENCE).not.toBe(before)
   })
 
-  it.each(PAGES)('%s is kept, shared and revalidated', async (_name, path, revalidation) => {
+  it.each(PAGES)("%s is cached for all servers until it's revalidated", async (_name, path, revalidation) => {
     const before = await settled(first, path)
     expect([await read(last, path), await read(first, path)]).toEqual([before, before])
     await read(last, `/${revalidation}`)
@@ -185,7 +185,7 @@ describe.each(KINDS)('over %s', (kind) => {
     expect([await read(last, path), await read(first, path)]).toEqual([after, after])
   })
 
-  it('a response of fetch that is revalidated before it has arrived is fetched again', async () => {
+  it("a fetch response is fetched again if its tag is revalidated while it's in flight", async () => {
     await revalidate(first, 'tag=fetched')
     let open = () => {}
     gate = new Promise((resolve) => (open = resolve))
@@ -199,7 +199,7 @@ describe.each(KINDS)('over %s', (kind) => {
   })
 
   it.each(['isr', 'fetched', 'used'])(
-    '%s is renewed in the background after revalidateTag(tag, "max")',
+    '/%s is served stale and refreshed in the background after revalidateTag(tag, "max")',
     async (name) => {
       const before = await settled(first, `/${name}`)
       await revalidate(first, `tag=${name}&profile=max`)
@@ -208,7 +208,7 @@ describe.each(KINDS)('over %s', (kind) => {
     },
   )
 
-  it('optimized images are kept and shared', async () => {
+  it('optimized images are cached for all servers', async () => {
     const image = async (server: string) => {
       const response = await fetch(`${server}/_next/image?url=%2Fpicture.png&w=64&q=75`, {
         headers: { accept: 'image/webp' },
@@ -222,7 +222,7 @@ describe.each(KINDS)('over %s', (kind) => {
   })
 })
 
-describe.runIf(KINDS.includes('Redis'))('in operation', () => {
+describe.runIf(KINDS.includes('Redis'))('Next.js servers that share one Redis', () => {
   let first: string
   let last: string
   beforeAll(async () => {
@@ -235,7 +235,7 @@ describe.runIf(KINDS.includes('Redis'))('in operation', () => {
     return response.headers.get('x-nextjs-cache')
   }
 
-  it('two builds have pages of their own, and a revalidation reaches both', async () => {
+  it('two builds cache their pages separately, and a revalidation in one applies to the other', async () => {
     expect(buildIdOf(edgeFolder)).toBe(buildIdOf(folder))
     const other = await start('Redis', edgeFolder)
     expect(await settled(first, '/lazy/deployed')).toMatch(/^next /)
@@ -246,13 +246,13 @@ describe.runIf(KINDS.includes('Redis'))('in operation', () => {
     await expect.poll(() => read(other, '/lazy/deployed'), PATIENCE).not.toBe(before)
   })
 
-  it("the manual's clean-up frees the pages and the results of 'use cache' of a build", async () => {
+  it("the documented freeBuild recipe deletes a build's pages and 'use cache' results, but not fetch data", async () => {
     const cache = new DistributedCache({ nodes: redis!.address, operationTimeout: '20s' })
     onTestFinished(() => cache.close())
     const paths = ['/lazy/freed', '/used']
     const before = await Promise.all(paths.map((path) => settled(first, path)))
     const data = await settled(first, '/fetched')
-    // What is deleted leaves a tombstone for some minutes.
+    // A deleted entry leaves a tombstone for a few minutes.
     const countLasting = async (pattern: string) => {
       const script =
         "local n = 0 for _, k in ipairs(redis.call('KEYS', ARGV[1])) do n = n + (redis.call('TTL', k) > 3600 and 1 or 0) end return n"
@@ -269,7 +269,7 @@ describe.runIf(KINDS.includes('Redis'))('in operation', () => {
     expect(await read(first, '/fetched')).toBe(data)
   })
 
-  describe('no page stays old that one server renders while another one revalidates', () => {
+  describe('when one server renders while another revalidates', () => {
     let distant: string
     beforeAll(async () => {
       // Each step of this server's revalidations leaves the other server time for a render.
@@ -284,7 +284,7 @@ describe.runIf(KINDS.includes('Redis'))('in operation', () => {
       ['fetch', 'path'],
       ['use-cache', 'tag'],
       ['use-cache', 'path'],
-    ])('with %s, by its %s', async (kind, by) => {
+    ])('no page stays stale when its %s data is revalidated by %s', async (kind, by) => {
       for (const round of drawnCases(3).map((index) => `${kind}-${by}-${index}`)) {
         const pathOf = (name: number) => `/raced/${kind}/${round}/${name}`
         const paths = [pathOf(0)]
@@ -304,7 +304,7 @@ describe.runIf(KINDS.includes('Redis'))('in operation', () => {
     })
   })
 
-  it('a server action that calls updateTag succeeds while Redis is away, and holds afterwards', async () => {
+  it("a server action's updateTag succeeds while Redis is down, and takes effect after recovery", async () => {
     const server = await start('Redis')
     const before = await settled(last, '/isr')
     const body = new FormData()
@@ -321,7 +321,7 @@ describe.runIf(KINDS.includes('Redis'))('in operation', () => {
     await expect.poll(isRenewed, PATIENCE).toBe(true)
   })
 
-  it('a miss and a revalidation move no more bytes after 1,000 revalidated tags', async () => {
+  it('Redis traffic for a miss and a revalidation grows by under 20 kB after 1,000 revalidated tags', async () => {
     const moved = async () => {
       const stats = textOf(await command(redis!, 'INFO', 'stats'))
       return [...stats.matchAll(/^total_net_(?:in|out)put_bytes:(\d+)/gm)].reduce((sum, [, bytes]) => sum + +bytes!, 0)
@@ -336,7 +336,7 @@ describe.runIf(KINDS.includes('Redis'))('in operation', () => {
     }
     const before = await bytesOf('early')
     await revalidate(first, `tag=${many(1000, 't')}`)
-    // The witness is renewed by the first step of that revalidation. Its later steps must not count as those of the next one.
+    // That revalidation's first step refreshes `/witness`. Its later steps must not count toward the next measurement.
     const movedInASecond = async () => {
       const start = await moved()
       await sleep(1000)
@@ -347,7 +347,7 @@ describe.runIf(KINDS.includes('Redis'))('in operation', () => {
     expect(await bytesOf('later')).toBeLessThan(before + 20_000)
   })
 
-  it('eight servers that revalidate at once leave other pages alone', async () => {
+  it('unrelated pages stay cached when eight servers revalidate concurrently', async () => {
     const caches = Array.from(
       { length: 6 },
       () => new DistributedCache({ nodes: redis!.address, operationTimeout: '20s' }),
@@ -370,7 +370,7 @@ describe.runIf(KINDS.includes('Redis'))('in operation', () => {
   })
 
   it.each(['away', 'full'])(
-    'revalidations while Redis is %s hold afterwards, also for pages of the build',
+    'revalidations made while Redis is %s apply after recovery, even to prerendered pages',
     async (trouble) => {
       const paths = ['/isr', `/lazy/${trouble}`, `/built/${trouble}-tag`]
       const before = await Promise.all(paths.map((path) => settled(last, path)))
@@ -381,7 +381,7 @@ describe.runIf(KINDS.includes('Redis'))('in operation', () => {
       if (trouble === 'away') redis!.proxy.begin(cut)
       await read(first, `/revalidate?tag=isr,built-${trouble}-tag&profile=max`)
       for (const path of [`/lazy/${trouble}`, `/built/${trouble}-path`]) await read(first, `/revalidate?path=${path}`)
-      // Next.js answers first. The trouble lasts until the revalidations have met it.
+      // Next.js responds before it revalidates, so keep Redis failing until the revalidations have been attempted.
       if (trouble === 'away') await expect.poll(outputs.get(first)!, PATIENCE).toContain('a revalidation has failed')
       else await expect.poll(() => read(last, `/built/${trouble}-path`), PATIENCE).toMatch(/^server /)
       await mend()
@@ -393,7 +393,7 @@ describe.runIf(KINDS.includes('Redis'))('in operation', () => {
     },
   )
 
-  it('pages are rendered as on a miss while Redis is down, with one warning', async () => {
+  it('pages are rendered uncached while Redis is down, and only one warning is logged', async () => {
     const server = await start('Redis')
     await read(server, '/isr')
     await redis!.stop()

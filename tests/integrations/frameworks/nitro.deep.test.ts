@@ -114,7 +114,7 @@ describe.each(VERSIONS)('Nitro $version', ({ version, name, install, imports, co
   })
 
   it.runIf(KINDS.includes('Redis'))(
-    'on Redis, each build has its own expiring pages, and survives an outage',
+    "on Redis, caches each build's pages separately with a TTL, and responds during an outage",
     async () => {
       const redis = await startDistantRedis()
       onTestFinished(() => redis.stop())

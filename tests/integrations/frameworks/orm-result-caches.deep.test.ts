@@ -135,7 +135,7 @@ describe.runIf(hasPostgres).each([
   ['TypeORM', openTypeOrm],
   ['MikroORM 6', openMikroOrm.bind(null, 'mikro-orm-6')],
   ['MikroORM 7', openMikroOrm.bind(null, '@mikro-orm/libsql')],
-])('%s', (_name, open) => {
+])('the %s result cache recipe', (_name, open) => {
   async function start(kind: string) {
     const app = await deploy(kind)
     const shop = await open(app)
@@ -183,7 +183,7 @@ describe.runIf(hasPostgres).each([
       }
     })
 
-    it("reads another writer's update inside a transaction", async () => {
+    it('bypasses a stale cached result inside a transaction', async () => {
       const { shop } = await start(kind)
       await nameIn(shop, 'users')
       await shop.rename('Grace')
@@ -193,7 +193,7 @@ describe.runIf(hasPostgres).each([
     })
   })
 
-  it('limits its memory', async () => {
+  it('keeps at most 100 MiB of results in memory', async () => {
     const { shop } = await start('TTLCache')
     await expectByteLimit(shop.store, shop.stored)
   })

@@ -22,13 +22,13 @@ describe.each([
   { library: 'Keyv 6', text: 'const users = new Keyv', result: 'users', keyv: 'keyv-6', inOutage: undefined },
   { library: 'cache-manager', text: 'createCache', result: 'manager', keyv: 'keyv', inOutage: undefined },
   { library: 'unstorage', text: 'createStorage', result: 'storage', keyv: 'keyv', inOutage: 'rejected' },
-])('$library', ({ text, result, keyv, inOutage }) => {
+])('the $library recipe', ({ text, result, keyv, inOutage }) => {
   function open(app: Deployment, name = 'first') {
     const code = recipe(text).replace(/(namespace|base): '\w+'/, `$1: '${name}'`)
     return app.run(`${code}return ${result}`, { console: { ...console, log() {} } }, { keyv: require(keyv) })
   }
 
-  it.each(KINDS)('shares and clears only the entries of one name, on %s', async (kind) => {
+  it.each(KINDS)('shares and clears entries only within one namespace, on %s', async (kind) => {
     const app = await deploy(kind)
     const [first, replica, second] = [await open(app), await open(app), await open(app, 'second')]
     const expectUnrelatedEntries = await app.addUnrelatedEntries()
@@ -40,7 +40,7 @@ describe.each([
     await expectUnrelatedEntries()
   })
 
-  it('limits its memory', async () => {
+  it('keeps at most 100 MiB of values in memory', async () => {
     const store = await open(await deploy('TTLCache'))
     await expectByteLimit(store.set.bind(store), store.get.bind(store))
   })
@@ -75,7 +75,7 @@ describe.each([
 ])('%s', (name, outcome) => {
   const { Keyv } = require(name)
 
-  it(`counts in its namespace, and a failed read without a listener is ${outcome}`, async () => {
+  it(`counts hits in its namespace, and a failed read without an error listener is ${outcome}`, async () => {
     const cache = new TTLCache()
     const users = new Keyv({ store: new KeyvStore(cache), namespace: 'users' })
     await users.set('7', 'Ada')
@@ -151,7 +151,7 @@ describe('Apollo Server', () => {
     expect(expires).toEqual([true, true])
   })
 
-  it('limits its memory', async () => {
+  it('keeps at most 100 MiB of values in memory', async () => {
     const { cache } = await open(await deploy('TTLCache'))
     await expectByteLimit(cache.set, cache.get)
   })
@@ -224,7 +224,7 @@ describe('GraphQL Yoga', () => {
     expect([await admin.read(1), await shop.read(1)]).toEqual(['Root', 'Ada'])
   })
 
-  it('limits its memory', async () => {
+  it('keeps at most 100 MiB of responses in memory', async () => {
     const { cache } = await open(await deploy('TTLCache'))
     await expectByteLimit((key, text) => cache.set(key, { data: { text } }, [], 60_000), cache.get)
   })
@@ -274,7 +274,7 @@ describe.each([
     await expectUnrelatedEntries()
   })
 
-  it('limits its memory', async () => {
+  it('keeps at most 100 MiB of persisted queries in memory', async () => {
     const app = await deploy('TTLCache')
     await expectByteLimit(
       async (user, text) => (await open(app, user)).save([{ text }]),

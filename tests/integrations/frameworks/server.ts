@@ -1,4 +1,4 @@
-/** Servers in processes of their own. */
+/** Runs servers in child processes. */
 import { type SpawnOptions, spawn } from 'node:child_process'
 import { once } from 'node:events'
 
@@ -11,7 +11,7 @@ export function startServer(
   args: string[],
   options: SpawnOptions,
 ): { url: Promise<string>; stop: () => void; terminate: () => Promise<number | null>; output: () => string } {
-  // A group of its own: `next start` and npm leave their children alive.
+  // Use a separate process group, because `next start` and npm leave their children running.
   const child = spawn(command, args, { ...options, stdio: ['ignore', 'pipe', 'pipe'], detached: true })
   let output = ''
   const url = new Promise<string>((resolve, reject) => {
@@ -29,7 +29,7 @@ export function startServer(
     try {
       process.kill(-child.pid!, 'SIGKILL')
     } catch {
-      // It has ended.
+      // The process has already exited.
     }
   }
   const terminate = async (): Promise<number | null> => {

@@ -17,7 +17,7 @@ const VITEST = [
   '--reporter=default',
   '--reporter=json',
 ]
-/** A runner that hangs is ended before the test times out, so that its output is shown, ms. */
+/** In milliseconds. A hanging runner is killed before the test times out, so that its output is shown. */
 const RUN_TIMEOUT = 240_000
 
 const hasRedis = requireRedis()

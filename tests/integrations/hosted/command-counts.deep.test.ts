@@ -1,4 +1,4 @@
-/** What a cache costs its server besides the calls themselves, in commands. Some services bill each one. */
+/** Counts a cache's overhead in Redis commands, because some services bill for each one. */
 import { ManualClock } from '@mtaio/core/testing'
 import { describe, expect, it, vi } from 'vitest'
 import { logCommands } from '#kit/clients/command-log.js'
@@ -24,16 +24,16 @@ async function useBefore(server: Server): Promise<void> {
   await cache.close()
 }
 
-describe.runIf(requireRedis())('the first call of a process', () => {
+describe.runIf(requireRedis())("a process's first cache operation", () => {
   it.for([
     ['one server', startRedisServer, 'getOrSet'],
     ['one server', startRedisServer, 'set'],
     ['a Redis Cluster', async () => (await startOneShardCluster()).masters[0]!, 'get'],
-  ] as const)('takes at most 12 commands: $0, $2', async ([, start, call]) => {
+  ] as const)('sends at most 12 Redis commands on $0 for $2', async ([, start, call]) => {
     const log = await logCommands(await start())
     await useBefore(log)
     log.commands.length = 0
-    // With a clock that stands still, a slow answer to TIME is not measured again.
+    // With a frozen clock, a slow response to TIME doesn't trigger another measurement.
     const cache = openCache([log], { ...PATIENT, clock: new ManualClock() })
     if (call === 'getOrSet') expect(await cache.getOrSet('absent', async () => 2)).toBe(2)
     else if (call === 'set') await cache.set('absent', 2)
@@ -42,7 +42,7 @@ describe.runIf(requireRedis())('the first call of a process', () => {
     expect(log.commands.length, log.commands.map(([name]) => name).join(' ')).toBeLessThanOrEqual(12)
   })
 
-  it('goes on with the survey of a million foreign keys where the last process has stopped', async () => {
+  it('resumes the format detection scan of a million unrelated keys where the last process stopped', async () => {
     const server = await startRedisServer()
     await addForeignKeys(server, 1_000_000)
     const log = await logCommands(server)
@@ -62,8 +62,8 @@ describe.runIf(requireRedis())('the first call of a process', () => {
   }, 120_000)
 })
 
-describe.runIf(requireRedis())('beside the keys of other applications', () => {
-  it('clear() of 50 entries in a Redis Cluster sends few commands', async () => {
+describe.runIf(requireRedis())('on a Redis that holds many keys of other applications', () => {
+  it('clear() of 50 entries in a Redis Cluster takes fewer than 300 commands', async () => {
     const cluster = await startRedisCluster({ replicas: false })
     const cache = openCache([cluster.masters[0]!], PATIENT)
     const names = Array.from({ length: 50 }, (_, i) => `key${i}`)
@@ -79,7 +79,7 @@ describe.runIf(requireRedis())('beside the keys of other applications', () => {
     expect(await Promise.all(names.map((name) => cache.has(name)))).not.toContain(true)
   }, 60_000)
 
-  it('clear() sweeps a few entries only if they would never expire', async () => {
+  it('clear() scans the whole keyspace for a small namespace only if its entries never expire', async () => {
     const server = await startRedisServer()
     const log = await logCommands(server)
     await useBefore(log)
@@ -101,7 +101,7 @@ describe.runIf(requireRedis())('beside the keys of other applications', () => {
     expect(await expiring.get('key')).toBeUndefined()
   }, 60_000)
 
-  it('deleteByPrefix takes one SCAN for about 10,000 of them', async () => {
+  it('deleteByPrefix sends fewer than 40 SCAN commands for 300,000 keys', async () => {
     const server = await startRedisServer()
     const log = await logCommands(server)
     await useBefore(log)
@@ -116,7 +116,7 @@ describe.runIf(requireRedis())('beside the keys of other applications', () => {
 })
 
 describe.runIf(requireRedis())('an idle near cache without client tracking', () => {
-  it('sends at most two commands per second, and still hears of changes', async () => {
+  it('sends at most two commands per second, and still receives invalidations', async () => {
     const server = await startRedisServer({ args: NO_TRACKING })
     await useBefore(server)
     const log = await logCommands(server)

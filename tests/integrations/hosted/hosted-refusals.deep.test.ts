@@ -9,7 +9,7 @@ import { MAX_MISSED_WRITES } from '../../../packages/distributed/src/redis/per-s
 
 type Cache = DistributedCache<unknown>
 
-/** Each change outdates the entry `user:1`, which has the tag `users`. */
+/** Each operation invalidates the entry `user:1`, which has the tag `users`. */
 const INVALIDATIONS = {
   deleteByTag: (cache: Cache) => cache.deleteByTag('users'),
   deleteByPrefix: (cache: Cache) => cache.deleteByPrefix('user:'),
@@ -25,9 +25,9 @@ const OPTIONS = { operationTimeout: '5s' }
 const storeOld = (cache: Cache) => cache.set('user:1', 'old', { tags: ['users'] })
 const isGone = (cache: Cache, key = 'user:1') => until(async () => (await cache.get(key).catch(String)) === undefined)
 
-describe.runIf(requireRedis())('a service that refuses commands for a while', () => {
+describe.runIf(requireRedis())('when a hosted service temporarily rejects commands', () => {
   describe.each(Object.entries(PASSING_REFUSALS))('%s', (_, refusal) => {
-    it.each(Object.entries(CHANGES))('loses the old value after a refused %s', async (_, change) => {
+    it.each(Object.entries(CHANGES))('a rejected %s removes the stale value after recovery', async (_, change) => {
       const service = await startStandIn()
       const [cache, other] = [openCache([service], OPTIONS), openCache([service.redis], OPTIONS)]
       await storeOld(cache)
@@ -39,7 +39,7 @@ describe.runIf(requireRedis())('a service that refuses commands for a while', ()
     })
   })
 
-  it.each(Object.entries(CHANGES))('loses the old value after a %s with a stale token', async (_, change) => {
+  it.each(Object.entries(CHANGES))('a %s with an expired token still invalidates after renewal', async (_, change) => {
     const redis = await startRedisServer()
     await command(redis, 'ACL', 'SETUSER', 'app', 'on', '>valid', '~*', '&*', '+@all')
     const proxy = await FaultProxy.open(redis.port)
@@ -55,7 +55,7 @@ describe.runIf(requireRedis())('a service that refuses commands for a while', ()
     await isGone(openCache([redis], { ...OPTIONS, username: 'app', password: 'valid' }))
   })
 
-  it('gets no command for reads that wait for a refused deletion', async () => {
+  it('reads of a key with a queued delete reject without each sending a command', async () => {
     const service = await startStandIn()
     const cache = openCache([service], OPTIONS)
     await storeOld(cache)
@@ -67,7 +67,7 @@ describe.runIf(requireRedis())('a service that refuses commands for a while', ()
     expect(service.commands.length).toBeLessThan(50)
   })
 
-  it('takes the other deletions while it keeps refusing one', async () => {
+  it('the other queued deletes succeed while one keeps being rejected', async () => {
     const service = await startStandIn()
     const [cache, other] = [openCache([service], OPTIONS), openCache([service.redis], OPTIONS)]
     const keys = ['bad', ...Array.from({ length: 20 }, (_, i) => `good:${i}`)]
@@ -80,7 +80,7 @@ describe.runIf(requireRedis())('a service that refuses commands for a while', ()
   })
 
   it.each(['ERR max key size exceeded. Limit: 4 bytes', 'ERR command is not allowed'])(
-    'is not asked again for a deletion after %s',
+    "a delete isn't retried after the permanent error %s",
     async (refusal) => {
       const service = await startStandIn()
       const cache = openCache([service], OPTIONS)
@@ -92,8 +92,8 @@ describe.runIf(requireRedis())('a service that refuses commands for a while', ()
   )
 })
 
-describe.runIf(requireRedis())('a full Upstash database', () => {
-  it.each(Object.entries(INVALIDATIONS))('gets a refused %s when it has room again', async (_, invalidate) => {
+describe.runIf(requireRedis())('when an Upstash database is full', () => {
+  it.each(Object.entries(INVALIDATIONS))('a rejected %s is retried once space is available', async (_, invalidate) => {
     const service = await startStandIn()
     const [cache, other] = [openCache([service], OPTIONS), openCache([service.redis], OPTIONS)]
     await storeOld(cache)
@@ -114,7 +114,7 @@ describe.runIf(requireRedis())('a full Upstash database', () => {
       'transaction that sets': (cache: Cache) => cache.transaction(async (tx) => void (await tx.set('k', 8))),
       'transaction that deletes': (cache: Cache) => cache.transaction(async (tx) => void (await tx.delete('k'))),
     }),
-  )('keeps the entry after a refused %s', async (_, change) => {
+  )('a rejected %s leaves the entry unchanged', async (_, change) => {
     const service = await startStandIn()
     const [cache, other] = [openCache([service], OPTIONS), openCache([service.redis], OPTIONS)]
     await cache.set('k', 7, '1h')
@@ -123,7 +123,7 @@ describe.runIf(requireRedis())('a full Upstash database', () => {
     expect([await cache.get('k'), await other.get('k')]).toEqual([7, 7])
   })
 
-  it.each(['delete', 'set'] as const)('has a miss after a refused %s, and gets the tombstone later', async (name) => {
+  it.each(['delete', 'set'] as const)('a key is a miss instead of stale after a rejected %s', async (name) => {
     const service = await startStandIn()
     const cache = openCache([service], OPTIONS)
     await storeOld(cache)
@@ -134,7 +134,7 @@ describe.runIf(requireRedis())('a full Upstash database', () => {
     if (name === 'delete') await until(async () => (await command(service.redis, 'EXISTS', 'mtaio:user:1')) === 1)
   })
 
-  it('holds back the reads of a value that it has not deleted', async () => {
+  it("get rejects instead of returning a value that couldn't be deleted", async () => {
     const service = await startStandIn()
     const cache = openCache([service], OPTIONS)
     await storeOld(cache)
@@ -143,7 +143,7 @@ describe.runIf(requireRedis())('a full Upstash database', () => {
     await expect(cache.get('user:1')).rejects.toThrow('enable eviction')
   })
 
-  it('keeps the other entries after more deletions than the queue holds', async () => {
+  it('other entries stay readable after more failed deletes than the retry queue can hold', async () => {
     const service = await startStandIn()
     const cache = openCache([service], { operationTimeout: '20s' })
     await cache.set('session', 'kept')
@@ -154,7 +154,7 @@ describe.runIf(requireRedis())('a full Upstash database', () => {
     expect(await cache.get('session')).toBe('kept')
   }, 180_000)
 
-  it('still serves the entries that no queued invalidation concerns', async () => {
+  it('entries that no queued invalidation affects stay readable', async () => {
     const service = await startStandIn()
     const cache = openCache([service], OPTIONS)
     await Promise.all([storeOld(cache), cache.set('post:1', 'kept', { tags: ['posts'] })])

@@ -5,7 +5,7 @@ import { requireRedis } from '#kit/servers/redis-server.js'
 import { command } from '#kit/servers/redis-topologies.js'
 
 describe.runIf(requireRedis())('on Kvrocks', () => {
-  it('calls that read only the head of a record take its nil for an absent key', async () => {
+  it("operations that read only a record's header treat a nil GETRANGE response as a missing key", async () => {
     const server = await startKvrocks()
     expect(await command(server, 'GETRANGE', 'absent', 0, 15)).toBeNull()
     const [cache, other] = [

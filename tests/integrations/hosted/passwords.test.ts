@@ -1,4 +1,4 @@
-/** A URL or an object with a password gets into the wrong place easily, and errors end up in logs. */
+/** It's easy to pass a URL or an object with a password as the wrong argument, and errors end up in logs. */
 import { inspect } from 'node:util'
 import { TTLCache } from '@mtaio/core'
 import { CacheNode, createCache, DistributedCache } from '@mtaio/distributed'
@@ -39,7 +39,7 @@ const places: Record<string, (given: any) => unknown> = {
   ),
 }
 
-it.each(Object.entries(places))('no error shows a password that was given as %s', (_place, open) => {
+it.each(Object.entries(places))("errors don't reveal a password that is mistakenly passed to %s", (_place, open) => {
   const errors = MISPLACED.flatMap((given) => {
     try {
       open(given)

@@ -1,4 +1,4 @@
-/** A database for each test, with an account that has the least grants, and ways to see what a follower invalidates. */
+/** Creates a database and a least-privilege account for each test, with helpers that show what a follower invalidates. */
 import { type Cache, TTLCache } from '@mtaio/core'
 import { followMysql, type MysqlOptions } from '@mtaio/core/mysql'
 import mysql from 'mysql2/promise'
@@ -33,7 +33,7 @@ export interface SharedServer {
 /** Defines the same tests for MySQL and for MariaDB. They share one server of each kind. */
 export function onBothServers(define: (shared: SharedServer) => void): void {
   for (const kind of MYSQL_KINDS) {
-    describe.runIf(requireMysql(kind))(`on ${kind}`, () => {
+    describe.runIf(requireMysql(kind))(`followMysql on ${kind}`, () => {
       let server: MysqlServer
       beforeAll(async () => {
         server = await startMysql(kind)
@@ -61,7 +61,7 @@ export async function openDatabase(server: MysqlServer, schema = BLOG, tables: T
     query,
     /** Returns the first column of the first row. */
     value: async (sql: string): Promise<any> => Object.values((await query(sql))[0] ?? {})[0],
-    /** Opens a transaction, and runs `sql` in it. Returns what runs more. */
+    /** Opens a transaction and runs `sql` in it. Returns a function that runs more statements in it. */
     async begin(sql: string, on = server): Promise<(more: string) => Promise<any>> {
       const own = await mysql.createConnection({ uri: on.url(name), multipleStatements: true })
       own.on('error', () => {})
@@ -92,7 +92,7 @@ export async function openDatabase(server: MysqlServer, schema = BLOG, tables: T
 export type Database = Awaited<ReturnType<typeof openDatabase>>
 export type Following = Awaited<ReturnType<Database['follow']>>
 
-/** Returns the option `connect` for the same database and account behind another port. */
+/** Returns a `connect` option for the same database and account on another port. */
 export function through({ port }: { port: number }, { name }: Database): Pick<MysqlOptions, 'connect'> {
   return { connect: () => mysql.createConnection({ host: '127.0.0.1', port, user: name, database: name }) }
 }

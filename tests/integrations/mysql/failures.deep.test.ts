@@ -1,4 +1,4 @@
-/** What becomes of the entries when connections, logs, tables and servers go away. */
+/** What happens to cached entries when connections, logs, tables, and servers fail or disappear. */
 import { CacheConnectionError } from '@mtaio/exceptions'
 import mysql from 'mysql2/promise'
 import { expect, it } from 'vitest'
@@ -21,7 +21,7 @@ import {
   through,
 } from './database.js'
 
-/** Leaves out the start, which counts as a reset, too. */
+/** Excludes startup, which also counts as a reset. */
 const resetsOf = ({ db }: Following): number => db.getStats().resets - 1
 
 onBothServers(({ kind, server, open }) => {
@@ -32,7 +32,7 @@ onBothServers(({ kind, server, open }) => {
     return { database, proxy, following, gone: await probeBlog(following) }
   }
 
-  it('the follower moves with the address, though the former primary stays up and has a commit that the new one lacks', async () => {
+  it('switches to the new primary after a failover, even if the old one stays up with an extra commit', async () => {
     const { database, proxy, following } = await followThroughProxy(QUICK)
     const next = await startMysql(kind, { replicaOf: server() })
     await eventually(() => next.query('select * from posts', database.name)).toHaveLength(2)
@@ -55,7 +55,7 @@ onBothServers(({ kind, server, open }) => {
     expect((await failureOf(database.follow({ connect: balanced }))).message).toMatch(/servers/)
   })
 
-  it('broken connections and rotations cost no entry', async () => {
+  it('invalidates only the changed rows after a connection reset and binary log rotations', async () => {
     const { database, proxy, following, gone } = await followThroughProxy()
     proxy.reset()
     await database.query(`flush binary logs; ${RENAME_ADA}; flush binary logs; insert into visits values ()`)
@@ -65,7 +65,7 @@ onBothServers(({ kind, server, open }) => {
     expect([resetsOf(following), following.errors]).toEqual([0, []])
   })
 
-  it('sync() rejects while the server cannot be reached, and the next one catches up', async () => {
+  it('sync() rejects while the server is unreachable, and applies the missed changes after recovery', async () => {
     const { database, proxy, following, gone } = await followThroughProxy()
     const before = following.db.getStats()
     const cut = { what: 'cut' } as const
@@ -80,7 +80,7 @@ onBothServers(({ kind, server, open }) => {
     expect(following.db.getStats().invalidations).toBeGreaterThan(before.invalidations)
   })
 
-  it('connections that fall silent give MYSQL_LAG, which getStats() shows, and are replaced', async () => {
+  it('reports MYSQL_LAG, serves fresh rows, and reconnects when its connections stop responding', async () => {
     const { database, proxy, following } = await followThroughProxy(QUICK)
     const { cache, db } = following
     const lag = () => db.getStats().lag
@@ -98,7 +98,7 @@ onBothServers(({ kind, server, open }) => {
     await eventually(() => Promise.all([cache.get('user 1'), cache.get('user 2')])).toEqual([undefined, 'user 2'])
   })
 
-  it('a changed password is not tried at each poll, and costs no entry', async () => {
+  it('backs off logins after a password change, and invalidates only the changed rows on recovery', async () => {
     const { database, proxy, following, gone } = await followThroughProxy()
     await database.query(`alter user ${database.name} identified by 'another'; ${RENAME_ADA}`)
     proxy.reset()
@@ -109,7 +109,7 @@ onBothServers(({ kind, server, open }) => {
     await eventually(gone).toEqual(['user 1'])
   })
 
-  it('a revoked right is reported with its cure', async () => {
+  it('reports a revoked privilege as MYSQL_SETUP, with SQL that restores it', async () => {
     const { database, proxy, following, gone } = await followThroughProxy()
     await database.query(`revoke replication slave on *.* from ${database.name}; ${RENAME_ADA}`)
     proxy.reset()
@@ -119,7 +119,7 @@ onBothServers(({ kind, server, open }) => {
     await eventually(gone).toEqual(['user 1'])
   })
 
-  it('a missing table is not cached until it is back, and the others go on', async () => {
+  it("stops caching a missing table until it returns, and keeps the other tables' entries", async () => {
     const { database, following, gone } = await followThroughProxy()
     const { cache, db } = following
     const loadPosts = () =>
@@ -132,7 +132,7 @@ onBothServers(({ kind, server, open }) => {
     expect(await cache.get('user 2')).toBe('user 2')
   })
 
-  it('an altered and a missing table are read again, and no other', async () => {
+  it("queries only the affected table's schema after an ALTER or DROP", async () => {
     const { database, following } = await followThroughProxy()
     await setGlobal(server(), 'log_output', 'TABLE')
     await setGlobal(server(), 'general_log', 'ON')
@@ -148,7 +148,7 @@ onBothServers(({ kind, server, open }) => {
     expect(await queriesAbout('users')).toBe(0)
   })
 
-  it('a purged log invalidates the followed entries, and nothing else', async () => {
+  it('invalidates all followed entries, but no others, when an unread binary log is purged', async () => {
     const { database, proxy, following, gone } = await followThroughProxy()
     proxy.reset()
     await database.query(`${RENAME_ADA}; flush binary logs`)
@@ -160,10 +160,10 @@ onBothServers(({ kind, server, open }) => {
   })
 
   it.each(['SIGKILL', 'SIGTERM'] as const)(
-    'a restart after %s invalidates the followed entries, and nothing else',
+    'invalidates all followed entries, but no others, when the server restarts after %s',
     async (signal) => {
       const { database, following, gone } = await followThroughProxy()
-      // A server tells when it has started, in whole seconds.
+      // The server reports its start time in whole seconds.
       await database.query('do sleep(1)')
       await server().restart({ signal })
       expect([await gone(), resetsOf(following)]).toEqual([ALL_FOLLOWED, 1])
@@ -173,7 +173,7 @@ onBothServers(({ kind, server, open }) => {
   )
 
   it.each(['connected', 'disconnected'])(
-    'a log that is emptied and grows to the same place hides no change from a %s follower',
+    'a %s follower misses no change when the binary log is reset and regrows past the same offset',
     async (state) => {
       const database = await open()
       const emptyLog = kind === 'mysql' ? 'reset binary logs and gtids' : 'reset master'
@@ -181,7 +181,7 @@ onBothServers(({ kind, server, open }) => {
       const proxy = await FaultProxy.open(server().port)
       const following = await database.follow(through(proxy, database))
       expect(await readName(following, database)).toBe('Eve')
-      // A file tells when it was begun, in whole seconds.
+      // A log file records its creation time in whole seconds.
       await database.query('do sleep(1)')
       if (state === 'disconnected') proxy.reset()
       await database.query(`${emptyLog}; update users set name = 'Ida' where id = 1; insert into visits values ()`)

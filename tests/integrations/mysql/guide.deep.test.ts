@@ -22,8 +22,8 @@ function printedSettings(): Record<string, string | true> {
   return Object.fromEntries(lines.map((line) => line.split('=')).map(([name, value]) => [name, value ?? true]))
 }
 
-describe.each(MYSQL_KINDS)('the guide on %s', (kind) => {
-  it.runIf(requireMysql(kind))('invalidates changed posts, survives a restart, and limits memory', async () => {
+describe.each(MYSQL_KINDS)('docs/mysql.md on %s', (kind) => {
+  it.runIf(requireMysql(kind))('the example invalidates posts, survives a restart, and limits its memory', async () => {
     const uncaught = watchUncaughtErrors()
     const { settings, ca } = await prepareTls()
     const server = await startMysql(kind, { settings: { ...settings, ...(kind === 'mariadb' && printedSettings()) } })
@@ -79,7 +79,7 @@ describe.each(MYSQL_KINDS)('the guide on %s', (kind) => {
     await expectMemoryLimit(cache)
   })
 
-  it.runIf(requireMysql(kind))('has the table of hosted services to which errors about settings lead', async () => {
+  it.runIf(requireMysql(kind))('errors about server settings point to its table of hosted services', async () => {
     const server = await startMysql(kind, { settings: { binlog_format: 'MIXED' } })
     const database = await openDatabase(server)
     const curedBySql = await failureOf(database.follow())

@@ -1,4 +1,4 @@
-/** Logins that `mysql2` itself breaks off. A server counts them, and blocks the client's host after a hundred. */
+/** Logins that `mysql2` itself aborts. The server counts them, and blocks the client's host after 100. */
 import { once } from 'node:events'
 import { createRequire } from 'node:module'
 import { type AddressInfo, connect as connectSocket, createServer } from 'node:net'
@@ -52,7 +52,7 @@ onBothServers(({ kind, server, open }) => {
     return { secure, ca, database: await openDatabase(secure) }
   }
 
-  it('a move to a server at which the driver does not log in makes the followed entries stale', async () => {
+  it('stops serving followed entries after a failover to a server whose TLS setup the driver rejects', async () => {
     const { secure, ca, database } = await openWithTls()
     const proxy = await FaultProxy.open(secure.port)
     const connect = () => mysql.createConnection(loginAt(proxy, database, { ssl: { ca } }))
@@ -60,7 +60,7 @@ onBothServers(({ kind, server, open }) => {
     const gone = await probeBlog(following)
     expect(await readName(following, database)).toBe('Ada')
 
-    // By default, MySQL makes up a certificate, and MariaDB has no TLS.
+    // By default, MySQL generates a self-signed certificate, and MariaDB has no TLS.
     const cure = kind === 'mysql' ? /pass ssl: \{ ca \}/ : /enable TLS on the server/
     proxy.target = server().port
     await eventually(() => following.errors.map(({ message }) => message).join()).toMatch(cure)
@@ -75,7 +75,7 @@ onBothServers(({ kind, server, open }) => {
     expect(await following.cache.get('session')).toBe('session')
   })
 
-  it('each kind of such a login is tried only a few times in an hour, with each driver', async () => {
+  it('retries a login that mysql2 aborts fewer than 25 times an hour, for each cause and driver', async () => {
     const { secure, ca, database } = await openWithTls()
     if (kind === 'mariadb') {
       await secure.query("install soname 'auth_ed25519'; create user exotic identified via ed25519 using password('x')")
@@ -113,7 +113,7 @@ onBothServers(({ kind, server, open }) => {
     }
   })
 
-  it('the first such login pauses for one second, also after a refusal and an outage, and the next one for two', async () => {
+  it('backs off 1 s and then 2 s after aborted logins, regardless of earlier connection errors', async () => {
     const database = await open()
     const proxy = await FaultProxy.open(server().port)
     const loginWith = (more: ConnectionOptions) => () => mysql.createConnection(loginAt(proxy, database, more))
@@ -128,7 +128,7 @@ onBothServers(({ kind, server, open }) => {
       expect(connect).toHaveBeenCalledTimes(logins)
     }
 
-    // The second round shows that a poll which succeeds starts the count anew.
+    // The second round shows that a successful poll resets the backoff.
     for (const pauses of [[1000], [1000, 2000]]) {
       connect.mockImplementation(loginWith({ database: 'mysql' }))
       proxy.reset()
@@ -148,7 +148,7 @@ onBothServers(({ kind, server, open }) => {
     }
   })
 
-  it('a connection that is lost during a login is tried again at once, with each driver', async () => {
+  it('retries without backoff when the connection drops during the TLS handshake, with each driver', async () => {
     const { secure, ca, database } = await openWithTls()
     const proxy = await FaultProxy.open(secure.port)
     for (const cut of ['end', 'resetAndDestroy'] as const) {
@@ -166,7 +166,7 @@ onBothServers(({ kind, server, open }) => {
     }
   })
 
-  it("an error of the application's own code in connect is tried again at once", async () => {
+  it("retries without backoff when the application's connect function throws its own error", async () => {
     const database = await open()
     const proxy = await FaultProxy.open(server().port)
     const connect = vi.fn(through(proxy, database).connect)
@@ -178,9 +178,9 @@ onBothServers(({ kind, server, open }) => {
     await following.db.sync()
   })
 
-  // Only MySQL forgets at a restart which passwords it has seen, and then asks for the password itself.
+  // Only MySQL loses its password cache on restart, and then asks for the password itself.
   if (kind === 'mysql')
-    it('a login without ssl that fails after a restart is reported with its cure, though the outage came first', async () => {
+    it('suggests the ssl option when a login fails after a restart, even if it already reported the outage', async () => {
       const { secure, ca, database } = await openWithTls()
       await database.query(`alter user ${database.name} identified by 'secret'`)
       const login = (more = {}) => mysql.createConnection(loginAt(secure, database, { password: 'secret', ...more }))
@@ -188,7 +188,7 @@ onBothServers(({ kind, server, open }) => {
       await loginWithTls()
       const following = await database.follow({ connect: login, ...QUICK })
       const gone = await probeBlog(following)
-      // A server tells when it has started, in whole seconds.
+      // The server reports its start time in whole seconds.
       await database.query('do sleep(1)')
       await secure.restart({ whileDown: () => eventually(() => codesOf(following)).toContain('MYSQL_LAG') })
       await eventually(() => following.errors.at(-1).message).toMatch(/aborted the login.*pass ssl/)

@@ -1,6 +1,6 @@
 /** The oracle's tables, the queries that it caches, and the statements that it draws. */
 
-/** Returns an integer from 0 up to, but without, `limit`. */
+/** Returns an integer from 0 up to, but not including, `limit`. */
 export type Draw = (limit: number) => number
 
 export interface Query {
@@ -12,7 +12,7 @@ export interface Query {
 const range = (length: number): number[] => Array.from({ length }, (_, index) => index)
 const [TEAMS, USERS, POSTS, CARTS] = [3, 6, 10, 4]
 const IDLE_CART = CARTS
-/** The collation takes the first four for one name. */
+/** The collation treats the first four as equal. */
 const NAMES = ['rene', 'RENE', 'rene ', 'rené', 'ada', 'bo']
 const STATES = ['draft', 'live', 'gone']
 

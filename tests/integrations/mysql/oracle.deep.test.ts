@@ -212,7 +212,7 @@ function increment(id: number): string {
 const caches = sharedCaches()
 
 describe.each(MYSQL_KINDS)('%s', (kind) => {
-  describe.runIf(requireMysql(kind))('after sync(), cached queries equal the database, and bystanders stay', () => {
+  describe.runIf(requireMysql(kind))('after random writes and sync(), unaffected entries stay cached', () => {
     let server: MysqlServer
     beforeAll(async () => {
       // With `sync_binlog = 1`, MySQL would send a slow commit only at the end of its delay.
@@ -220,7 +220,7 @@ describe.each(MYSQL_KINDS)('%s', (kind) => {
     })
     afterAll(() => server?.stop())
 
-    it.each(KINDS)('in %s', { timeout: CYCLES * TIMEOUT_PER_CYCLE }, async (cacheKind) => {
+    it.each(KINDS)('queries cached in %s are fresh', { timeout: CYCLES * TIMEOUT_PER_CYCLE }, async (cacheKind) => {
       const draw = seededRandom(SEED * KINDS.length + KINDS.indexOf(cacheKind))
       const database = cacheKind.toLowerCase()
       await server.query(`create database ${database}; use ${database}; ${SCHEMA}; ${refill(draw)}`)

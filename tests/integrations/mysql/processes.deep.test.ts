@@ -41,7 +41,7 @@ async function run(script: string): Promise<unknown> {
 
 onBothServers(({ open }) => {
   it.runIf(requireRedis())(
-    'a script goes on from the cursor of another process, and ends without close()',
+    "a script resumes from another process's cursor, and exits without calling close()",
     async () => {
       const database = await open()
       const options = { nodes: [`127.0.0.1:${(await startRedisServer()).port}`], operationTimeout: '20s' }
@@ -62,7 +62,7 @@ onBothServers(({ open }) => {
   it.runIf(HAS_POSTGRES).each([
     ['before', 'followMysql is refused'],
     ['after', 'a lag withholds only the entries of MySQL'],
-  ])('with a follower of PostgreSQL from 1.4.0 that starts %s it, %s', async (order) => {
+  ])("when release 1.4.0's followPostgres starts %s followMysql, %s", async (order) => {
     const [inMysql, inPostgres, release] = [await open(), await postgres.open(), await oldBuild('1.4.0')]
     const starts = [
       "const old = await followPostgres(cache, { tables, query: (text, values) => pool.query(text, values), interval: '1h' })",
@@ -96,7 +96,7 @@ onBothServers(({ open }) => {
         await pool.query("${RENAME_ADA}")
         await old.sync()
         console.log(JSON.stringify([duringLag, await read('third')]))`)
-    // The older copy would judge the tags of both, and knows only those of PostgreSQL.
+    // The older package copy would validate both followers' tags, but it only knows PostgreSQL's.
     if (order === 'before') await expect(seen).rejects.toThrow(/CacheConfigError: .*followMysql/)
     else expect(await seen).toMatchObject([{ mysql: 'second', postgres: 'first' }, { postgres: 'third' }])
   })

@@ -4,7 +4,7 @@ import { requireMysql, startMysql } from '#kit/servers/mysql-server.js'
 import { BLOG, eventually, failureOf, openDatabase, probeBlog, RENAME_ADA } from './database.js'
 
 it.runIf(requireMysql('mysql') && requireMysql('mariadb'))(
-  'a MariaDB replica of MySQL is refused until it logs what it applies',
+  'followMysql rejects a MariaDB replica of a MySQL primary until log_slave_updates is on',
   async () => {
     // MariaDB knows neither MySQL's default collation nor its default plugin for passwords.
     const settings = { collation_server: 'utf8mb4_general_ci', mysql_native_password: 'ON' }

@@ -1,4 +1,4 @@
-/** A reader's value and the bytes in the log get the same key whenever the server takes them for equal. */
+/** A filter value and the bytes in the log get the same row key whenever the server treats them as equal. */
 import { CacheConfigError, CacheKeyError } from '@mtaio/core'
 import mysql from 'mysql2/promise'
 import { expect, it } from 'vitest'
@@ -33,7 +33,7 @@ const UUIDS = [
 ]
 const ALIKE = ['strasse', 'STRASSE', 'strasse ', 'straße', 'strase', 'strássé', 'stras\u0001se', '', ' ', '\u00a0']
 
-/** Types that cannot be keys, but have to be stepped over. */
+/** Types that can't be keys, but that the reader has to skip. */
 const FILLERS = [
   ['decimal(30, 7)', '-1.5'],
   ['decimal(9, 9)', '0.5'],
@@ -55,7 +55,7 @@ const FILLERS = [
 ]
 
 onBothServers(({ kind, open }) => {
-  /** Follows a column, with one reader for each value. The readers are named by their places in the list. */
+  /** Follows a column, with one cached entry for each value. Entries are named by their index in the list. */
   async function followColumn(type: string, values: readonly Value[]) {
     const database = await open(`create table items (value ${type})`, { items: ['value'] })
     const following = await database.follow()
@@ -64,7 +64,7 @@ onBothServers(({ kind, open }) => {
   }
 
   const distinct: typeof DISTINCT = kind === 'mariadb' ? [...DISTINCT, ['uuid', UUIDS]] : DISTINCT
-  it.each(distinct)('a value of %s invalidates its reader and no other', async (type, values) => {
+  it.each(distinct)('inserting a %s value invalidates only the entry tagged with that value', async (type, values) => {
     const { query, gone } = await followColumn(type, values)
     for (const [place, value] of values.entries()) {
       await query(`insert into items values (${literal(value)})`)
@@ -88,7 +88,7 @@ onBothServers(({ kind, open }) => {
       "enum('new', 'it''s', 'a\\\\b', 'a\\\\\\\\b', 'é', '?')",
       ['new', 'NEW', 'new ', "it's", 'a\\b', 'a\\\\b', 'é', '?'],
     ],
-  ])('a value of %s invalidates each reader for whom the server finds it', async (type, values) => {
+  ])('inserting a %s value invalidates every entry whose value the server considers equal', async (type, values) => {
     const { query, gone } = await followColumn(type, values)
     const comparisons = values.map((value, place) => `value = ${literal(value)} as '${place}'`)
     for (const value of values) {
@@ -101,7 +101,7 @@ onBothServers(({ kind, open }) => {
     }
   })
 
-  it('a key is found behind columns of all other types', async () => {
+  it('decodes a key column that comes after columns of every non-key type', async () => {
     const columns = FILLERS.map(([type], place) => `filler${place} ${type}`)
     const database = await open(`create table items (${columns}, id int)`, { items: ['id'] })
     const following = await database.follow()
@@ -123,7 +123,7 @@ onBothServers(({ kind, open }) => {
     "set('a')",
     'text collate utf8mb4_danish_ci',
     'text charset utf16',
-  ])('a column of %s is refused as a key', async (type) => {
+  ])('rejects a key column of type %s at startup', async (type) => {
     const database = await open(`create table items (odd ${type})`, { items: ['odd'] })
     const error = await failureOf(database.follow())
     expect(error).toBeInstanceOf(CacheConfigError)
@@ -136,12 +136,12 @@ onBothServers(({ kind, open }) => {
     ['text', 7],
     ['date', '2030-1-1'],
     ['binary(2)', 'ab'],
-  ])('a reader of %s is refused the value %j', async (type, value) => {
+  ])('rows() throws CacheKeyError when a %s column is filtered by %j', async (type, value) => {
     const { db } = await followColumn(type, [null])
     expect(() => db.rows('items', { value })).toThrow(CacheKeyError)
   })
 
-  it('tags that were made before the labels of an ENUM were reordered still work', async () => {
+  it("a tag created before an ENUM's labels were reordered still invalidates its entry", async () => {
     const { cache, db, query } = await followColumn("enum('new', 'paid')", [null])
     const tags = db.rows('items', { value: 'paid' })
     await query("alter table items modify value enum('paid', 'new')")

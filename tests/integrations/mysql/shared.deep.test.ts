@@ -1,4 +1,4 @@
-/** Each kind of cache, several followers of one, and a follower of PostgreSQL beside them. */
+/** Covers each kind of cache, several followers of one cache, and a PostgreSQL follower alongside them. */
 // @vitest-environment-options { "needsSqlite": true }
 import { join } from 'node:path'
 import { aroundTransaction, type Cache, CacheConfigError, TTLCache } from '@mtaio/core'
@@ -53,7 +53,7 @@ onBothServers(({ open }) => {
       expect([await gone(), both.flatMap(({ errors }) => errors)]).toEqual([['user 1'], []])
     })
 
-    it('a load that a commit overtakes is not kept', async () => {
+    it("a load's result isn't cached if its row changes while the load is in flight", async () => {
       const database = await open()
       const following = await database.follow({}, (await openPair(kind))[0])
       const gate = new Gate()
@@ -66,7 +66,7 @@ onBothServers(({ open }) => {
       expect(await readName(following, database)).toBe('Augusta')
     })
 
-    it.runIf(HAS_POSTGRES)('tables of the same name in PostgreSQL are told apart', async () => {
+    it.runIf(HAS_POSTGRES)('same-named MySQL and PostgreSQL tables are invalidated independently', async () => {
       const [inMysql, inPostgres] = [await open(), await postgres.open()]
       const [cache] = await openPair(kind)
       const [my, pg] = [await inMysql.follow({}, cache), await inPostgres.follow(BY_SYNC, cache)]
@@ -79,8 +79,8 @@ onBothServers(({ open }) => {
     })
   })
 
-  describe.runIf(requireRedis())('of the followers of a shared cache', () => {
-    it('one takes over when the other ends', async () => {
+  describe.runIf(requireRedis())('with several followers of one shared cache', () => {
+    it('one takes over polling when the other closes', async () => {
       const database = await open()
       const [first, second] = await openPair('Redis')
       const timing = { interval: '100ms', maxLag: '10m' }
@@ -94,7 +94,7 @@ onBothServers(({ open }) => {
       expect(await gone()).toEqual(['user 1'])
     })
 
-    it('a new one invalidates exactly what has changed while none ran', async () => {
+    it('a new follower invalidates only the rows that changed while none was running', async () => {
       const database = await open()
       const [first, second] = await openPair('Redis')
       const earlier = await database.follow({}, first)
@@ -105,7 +105,7 @@ onBothServers(({ open }) => {
       expect([await second.get('user 1'), await second.get('user 2')]).toEqual([undefined, 'user 2'])
     })
 
-    it('one reads rows rightly after the other has passed an ALTER', async () => {
+    it('a follower invalidates the right rows after the other one consumed an ALTER TABLE', async () => {
       const database = await open()
       const [first, second] = await openPair('Redis')
       const goneByFirst = await probeBlog(await database.follow({}, first))
@@ -118,7 +118,7 @@ onBothServers(({ open }) => {
       expect(gone).not.toContain('user 1')
     })
 
-    it('one knows of a cascade whose ALTER the other has passed', async () => {
+    it('a follower honors a new cascading foreign key whose ALTER TABLE the other one consumed', async () => {
       const database = await open()
       const [first, second] = await openPair('Redis')
       const goneByFirst = await probeBlog(await database.follow({}, first))
@@ -130,7 +130,7 @@ onBothServers(({ open }) => {
       expect(await goneBySecond()).toEqual(ALL_POSTS)
     })
 
-    it('one that follows a further column misses nothing that the other has polled', async () => {
+    it('entries tagged by a column are invalidated even if a follower without that column polls first', async () => {
       const database = await open()
       const [first, second] = await openPair('Redis')
       const earlier = await database.follow({ tables: { users: ['id'], posts: ['id'] } }, first)
@@ -141,7 +141,7 @@ onBothServers(({ open }) => {
       expect(await gone()).toEqual(['posts of 1', 'posts of 2', 'all posts'])
     })
 
-    it('one invalidates the entries that a closed follower has tagged by a further column', async () => {
+    it('a follower invalidates entries tagged by a column that only a closed follower tracked', async () => {
       const database = await open()
       const [first, second] = await openPair('Redis')
       const { db } = await database.follow({ tables: { users: ['id'], posts: ['id'] } }, first)
@@ -156,14 +156,14 @@ onBothServers(({ open }) => {
     })
   })
 
-  it('tags are refused in a namespace that nobody follows', async () => {
+  it('set rejects table tags in a namespace that has no follower', async () => {
     const { cache, db } = await (await open()).follow()
     const stored = cache.namespace('tenant').set('users', [], { tags: db.table('users') })
     await expect(stored).rejects.toThrow(CacheConfigError)
     await expect(stored).rejects.toThrow('followMysql')
   })
 
-  it('aroundTransaction keeps the old snapshot of a reading transaction out of the cache', async () => {
+  it("aroundTransaction doesn't cache a row read from a transaction's stale snapshot", async () => {
     const database = await open()
     const following = await database.follow()
     await aroundTransaction(following.cache, async () => {

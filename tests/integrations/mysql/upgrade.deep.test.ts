@@ -1,4 +1,4 @@
-/** The tags and cursors of a follower outlive its release in a shared cache. */
+/** A follower's tags and cursors in a shared cache survive an upgrade. */
 import { DistributedCache } from '@mtaio/distributed'
 import mysql from 'mysql2/promise'
 import { expect, it, onTestFinished } from 'vitest'
@@ -8,7 +8,7 @@ import { BLOG_TABLES } from '../postgres/database.js'
 import { BY_SYNC, onBothServers, probeBlog, RENAME_ADA } from './database.js'
 
 onBothServers(({ open }) => {
-  it.runIf(requireRedis())('a follower goes on from the cursor of 1.5.0, and invalidates its entries', async () => {
+  it.runIf(requireRedis())("resumes from release 1.5.0's cursor, and invalidates only changed entries", async () => {
     const [database, release] = [await open(), await oldBuild('1.5.0')]
     const options = { nodes: [`127.0.0.1:${(await startRedisServer()).port}`], operationTimeout: '20s' }
     const [oldCache, cache] = [new release.distributed.DistributedCache(options), new DistributedCache(options)]

@@ -18,7 +18,7 @@ import {
   through,
 } from './database.js'
 
-/** How long a follower that starts gets to make its mistake, ms. It may also wait for the commit. */
+/** How long a starting follower gets to load a stale row, in milliseconds. It may also wait for the commit. */
 const HEAD_START = 500
 
 onBothServers(({ kind, server, open }) => {
@@ -28,7 +28,7 @@ onBothServers(({ kind, server, open }) => {
     await server().query(`set global ${semiSync}_wait_point = after_sync, global ${semiSync}_timeout = 600000`)
   })
 
-  /** Resolves when the transaction is logged, but not visible. Returns what lets it finish. */
+  /** Resolves when the transaction is logged but not yet visible. Returns a function that lets it finish. */
   async function holdCommit(database: Database, sql: string): Promise<() => Promise<void>> {
     await server().query(`set global ${semiSync}_enabled = on`)
     const committed = database.query(`begin; ${sql}; commit`)
@@ -42,7 +42,7 @@ onBothServers(({ kind, server, open }) => {
     return release
   }
 
-  it('a follower starts on a replica whose ALTER is blocked, and follows what the replica has applied', async () => {
+  it('starts on a replica whose ALTER is blocked, and invalidates only after the replica applies it', async () => {
     const database = await open()
     const replica = await startMysql(kind, { replicaOf: server() })
     const onReplica = (sql: string) => replica.query(sql, database.name)
@@ -64,7 +64,7 @@ onBothServers(({ kind, server, open }) => {
   })
 
   if (kind === 'mariadb') {
-    it.each(['running', 'starting'])('a %s follower takes no checkpoint for the end of a commit', async (state) => {
+    it.each(['running', 'starting'])("a %s follower doesn't treat a checkpoint as a finished commit", async (state) => {
       const database = await open()
       const running = state === 'running' ? await database.follow() : undefined
       await setGlobal(server(), 'max_binlog_size', 4096)
@@ -95,7 +95,7 @@ onBothServers(({ kind, server, open }) => {
       ['running', 'at the end', 0],
       ['starting', 'at the end', 0],
     ])(
-      "a %s follower distrusts the previous file's offset %s of a commit in the new file",
+      "a %s follower still invalidates when the previous file's offset lands %s of a pending commit",
       async (state, _, further) => {
         const database = await open()
         const running = state === 'running' ? await database.follow() : undefined
@@ -132,7 +132,7 @@ onBothServers(({ kind, server, open }) => {
   }
 
   describe.each(kind === 'mysql' ? ['without GTIDs', 'with GTIDs'] : ['within a file', 'that rotates the log'])(
-    'a commit %s',
+    'a logged but not yet visible commit %s',
     (variant) => {
       beforeAll(async () => {
         if (variant !== 'with GTIDs') return
@@ -153,7 +153,7 @@ onBothServers(({ kind, server, open }) => {
         return release
       }
 
-      it('invalidates what was loaded between its logging and its end', async () => {
+      it('invalidates entries that were loaded before it became visible', async () => {
         const database = await open()
         const following = await database.follow()
         const gone = await probeBlog(following)
@@ -166,7 +166,7 @@ onBothServers(({ kind, server, open }) => {
         await eventually(gone).toEqual([])
       })
 
-      it('is not missed by a follower that starts meanwhile', async () => {
+      it("isn't missed by a follower that starts before it becomes visible", async () => {
         const database = await open()
         const release = await holdRename(database)
         const loaded = database.follow().then(async (following) => {
@@ -180,7 +180,7 @@ onBothServers(({ kind, server, open }) => {
         expect(await readName(following, database)).toBe('Augusta')
       })
 
-      it('is not missed by a follower that connects again meanwhile', async () => {
+      it("isn't missed by a follower that reconnects before it becomes visible", async () => {
         const database = await open()
         const proxy = await FaultProxy.open(server().port)
         const following = await database.follow(through(proxy, database))

@@ -17,7 +17,7 @@ const postgres = usePostgres()
 
 const OTHER_SERVER = 'its connection has another server or database'
 
-/** Reads `NAME` while time passes, until that is a hit. Returns the different answers. */
+/** Reads `NAME` while advancing time until it's a hit. Returns the distinct results. */
 async function namesUntilHit({ read, outcomeOf }: ReturnType<typeof openScoped>, pass: (ms: number) => void) {
   const names = new Set<string>()
   await eventually(() => {
@@ -28,7 +28,7 @@ async function namesUntilHit({ read, outcomeOf }: ReturnType<typeof openScoped>,
 }
 
 describe.runIf(HAS_POSTGRES)('cachedDriver', () => {
-  it.runIf(requirePgBouncer())('is served through PgBouncer, where each statement has another session', async () => {
+  it.runIf(requirePgBouncer())('caches and invalidates through PgBouncer in transaction mode', async () => {
     const database = await postgres.open()
     const url = (await startPgBouncer(postgres.server(), ['app'])).url(database.name, 'app')
     const others = openPool(url)
@@ -44,7 +44,7 @@ describe.runIf(HAS_POSTGRES)('cachedDriver', () => {
     expect([await read(NAME), errors]).toEqual(['Lovelace', []])
   })
 
-  it.runIf(requireRedis()).each(['a SELECT', 'sync()'])("takes the pool's TLS, if %s comes first", async (first) => {
+  it.runIf(requireRedis()).each(['a SELECT', 'sync()'])("polls with the pool's TLS config after %s", async (first) => {
     const database = await postgres.open()
     const { cert, private: key } = await makeCertificate()
     const folder = await database.asSuperuser('show data_directory')
@@ -67,7 +67,7 @@ describe.runIf(HAS_POSTGRES)('cachedDriver', () => {
     expect(errors).toEqual([])
   })
 
-  it.each(['the pool', 'the connection for polls'])('follows a moved address, if %s moves first', async (first) => {
+  it.each(['the pool', 'the connection for polls'])('survives a failover when %s reconnects first', async (first) => {
     const database = await postgres.open()
     const successor = await startPostgres({ standbyOf: postgres.server() })
     await successor.psql('select pg_promote()')
@@ -95,7 +95,7 @@ describe.runIf(HAS_POSTGRES)('cachedDriver', () => {
     expect([await namesUntilHit(scoped, pass), errors]).toEqual([['Lovelace'], []])
   })
 
-  it('says once that a pool has another database, and serves the other pools', async () => {
+  it('bypasses a pool on another database, reports it once, and keeps caching for other pools', async () => {
     const [database, other] = [await postgres.open(), await postgres.open()]
     await other.query(RENAME)
     const { pass } = stopClocks()
@@ -114,7 +114,7 @@ describe.runIf(HAS_POSTGRES)('cachedDriver', () => {
     expect([errors.length, clients()]).toEqual([1, 2])
   })
 
-  it('caches again after its server has restarted, and serves nothing from before', async () => {
+  it('resumes caching without serving stale results after PostgreSQL crashes and restarts', async () => {
     const database = await postgres.open()
     const cache = new TTLCache()
     const { pass } = stopClocks()
@@ -131,8 +131,8 @@ describe.runIf(HAS_POSTGRES)('cachedDriver', () => {
   })
 })
 
-describe.runIf(HAS_POSTGRES && requireRedis())('two drivers and a followPostgres', () => {
-  it.each(['memory', 'Redis'])('do not disturb each other in one cache in %s', async (store) => {
+describe.runIf(HAS_POSTGRES && requireRedis())('two cachedDriver instances and a followPostgres follower', () => {
+  it.each(['memory', 'Redis'])('invalidate and close independently when they share one cache in %s', async (store) => {
     const cache =
       store === 'memory' ? new TTLCache() : openCache([await startRedisServer()], { operationTimeout: '20s' })
     const [database, other] = [await postgres.open(), await postgres.open()]

@@ -1,4 +1,4 @@
-/** A hit cannot be told from the database's answer, and statements on one connection keep their order. */
+/** A hit is indistinguishable from the database's response, and statements on one connection keep their order. */
 import { AsyncLocalStorage } from 'node:async_hooks'
 import { aroundTransaction, CacheConfigError, TTLCache, verifyHits } from '@mtaio/core'
 import { cacheQueries } from '@mtaio/core/pg'
@@ -30,10 +30,10 @@ function gatedCache() {
   return { cache, hold }
 }
 
-describe.runIf(HAS_POSTGRES).each(['pg', 'pg-oldest'])('with %s', (name) => {
+describe.runIf(HAS_POSTGRES).each(['pg', 'pg-oldest'])('cacheQueries with %s', (name) => {
   const driver = requireFramework(name)
 
-  it('a miss and a hit equal the answer of the database, for each rowMode and parser', async () => {
+  it("misses and hits equal the database's result for each rowMode and type parser", async () => {
     const database = await postgres.open(KINDS, { kinds: [] })
     const { pool, openPlain, openPool, warm, outcomeOf, db } = await openCached(database, { driver })
     const types = { getTypeParser: (oid: number) => (text: string) => `${oid}:${text}` }
@@ -67,7 +67,7 @@ describe.runIf(HAS_POSTGRES).each(['pg', 'pg-oldest'])('with %s', (name) => {
     }
   })
 
-  it('callbacks get what promises get', async () => {
+  it('callback-style queries receive cache hits and database errors', async () => {
     const { connect, settle, getStats } = await openCached(await postgres.open(), { driver })
     const client = await connect()
     await settle(() => client.query(TITLE, [10]))
@@ -85,7 +85,7 @@ describe.runIf(HAS_POSTGRES).each(['pg', 'pg-oldest'])('with %s', (name) => {
     expect(await new Promise((resolve) => client.query(TITLE, ['ten'], resolve))).toMatchObject({ code: '22P02' })
   })
 
-  it('a named statement reaches each connection once, so that a later call may give only its name', async () => {
+  it('a named statement is prepared on each connection before it can hit, so calls by name still work', async () => {
     const { pool, openPool, settle, outcomeOf } = await openCached(await postgres.open(), { driver })
     const named = { name: 'title', text: TITLE, values: [10] }
     expect(await settle(() => pool.query(named))).toBe('hit')
@@ -96,7 +96,7 @@ describe.runIf(HAS_POSTGRES).each(['pg', 'pg-oldest'])('with %s', (name) => {
     await expect(other.query({ name: 'title', text: NAME })).rejects.toThrow('must be unique')
   })
 
-  it('SELECTs that start together on one connection take turns, and all become hits', async () => {
+  it('concurrent SELECTs on one connection get their own rows, and the cacheable ones become hits', async () => {
     const { connect, getStats } = await openCached(await postgres.open(), { driver })
     const client = await connect()
     const round = async () => {
@@ -109,7 +109,7 @@ describe.runIf(HAS_POSTGRES).each(['pg', 'pg-oldest'])('with %s', (name) => {
     await eventually(round).toBe(2)
   })
 
-  it('no statement overtakes a SELECT that waits for the cache, and none uses the connection afterwards', async () => {
+  it('SELECTs waiting for the cache are sent once, ahead of a later statement on the same connection', async () => {
     const { cache, hold } = gatedCache()
     const { connect, settle, sent } = await openCached(await postgres.open(), { driver, cache })
     const client = await connect()
@@ -125,13 +125,13 @@ describe.runIf(HAS_POSTGRES).each(['pg', 'pg-oldest'])('with %s', (name) => {
     expect(sent.filter((text) => !text.includes('current_schemas'))).toEqual([TITLE, NAME, 'begin', 'commit'])
   })
 
-  it("'drain' comes after the queries that were called before its listener", async () => {
+  it("'drain' fires only after the queries issued before its listener have finished", async () => {
     const database = await postgres.open()
     const { Client, settle } = await openCached(database, { driver })
     const client = new Client({ connectionString: database.url })
     await client.connect()
     await settle(() => client.query(NAME))
-    // The next read has to ask for its session first, and pg's queue is empty after that query.
+    // The next read must query its session state first, and pg's queue is empty after that query.
     await client.query('reset all')
     const reads = [client.query(NAME), client.query(TITLE, [10])]
     const ended = new Promise((resolve) => client.on('drain', () => resolve(client.end())))
@@ -139,7 +139,7 @@ describe.runIf(HAS_POSTGRES).each(['pg', 'pg-oldest'])('with %s', (name) => {
     await ended
   })
 
-  it('a miss parses each row as it comes, so a result that is too large is not held twice', async () => {
+  it("a miss parses each row on arrival, so an oversized result isn't buffered twice", async () => {
     const text = "select repeat('x', 100) from users, generate_series(1, $1::integer)"
     const options = { maxResultSize: '10kb' }
     const { connect, settle, outcomeOf } = await openCached(await postgres.open(), { driver, options })
@@ -154,7 +154,7 @@ describe.runIf(HAS_POSTGRES).each(['pg', 'pg-oldest'])('with %s', (name) => {
     expect([await outcomeOf(run), mostUnparsed]).toEqual(['its result is larger than maxResultSize', 0])
   })
 
-  it('a closed client rejects a query that it has cached', async () => {
+  it('a closed client rejects a query even if its result is cached', async () => {
     const database = await postgres.open()
     const { Client, settle } = await openCached(database, { driver })
     const client = new Client({ connectionString: database.url })
@@ -165,8 +165,8 @@ describe.runIf(HAS_POSTGRES).each(['pg', 'pg-oldest'])('with %s', (name) => {
   })
 })
 
-describe.runIf(HAS_POSTGRES)('a query', () => {
-  it('has an entry for each value, whatever its comments are, and no caller can change that entry', async () => {
+describe.runIf(HAS_POSTGRES)('a query through cacheQueries', () => {
+  it("is keyed by its parameters but not its comments, and mutating its result doesn't affect the cache", async () => {
     const { pool, warm, value, outcomeOf } = await openCached(await postgres.open())
     await warm(`${TITLE} /* trace 1 */`, [10])
     const { rows, fields } = await pool.query(`${TITLE} /* trace 2 */`, [10])
@@ -180,14 +180,14 @@ describe.runIf(HAS_POSTGRES)('a query', () => {
     expect((await pool.query(traced, [10])).rows).toEqual([{ title: 'Notes' }])
   })
 
-  it('has different entries for bytes and for their digits', async () => {
+  it('has separate entries for a Buffer parameter and its hex string', async () => {
     const text = 'select $1::text from users'
     const { warm, value } = await openCached(await postgres.open())
     await warm(text, [Buffer.from('A')])
     expect([await value(text, ['41']), await value(text, [Buffer.from('B')])]).toEqual(['41', 'B'])
   })
 
-  it('takes its values when it is called', async () => {
+  it('ignores changes to its parameters after query() is called', async () => {
     const text = "select name from users where convert_to(name, 'UTF8') = $1 or id = any ($2)"
     const { connect } = await openCached(await postgres.open())
     const client = await connect()
@@ -206,7 +206,7 @@ describe.runIf(HAS_POSTGRES)('a query', () => {
     expect([await outcomeOf(run), await outcomeOf(run)]).toEqual(['miss', 'hit'])
   })
 
-  it('shares the load of other connections, but not its error', async () => {
+  it('is coalesced across connections, but a canceled load rejects only its own caller', async () => {
     const database = await postgres.open()
     const { pool, warm, sent } = await openCached(database, { pool: { max: 4 } })
     await warm(TITLE, [10])
@@ -234,7 +234,7 @@ describe.runIf(HAS_POSTGRES)('a query', () => {
     ])
   })
 
-  it("reaches pg in its caller's async context, on each way", async () => {
+  it("calls pg in its caller's async context, even when a later statement cuts its cache lookup short", async () => {
     const storage = new AsyncLocalStorage<string>()
     const seen: (string | undefined)[] = []
     class Traced extends pg.Client {
@@ -256,7 +256,7 @@ describe.runIf(HAS_POSTGRES)('a query', () => {
     expect(seen.slice(-2)).toEqual(['waits', 'overtakes'])
   })
 
-  it('lets the polls run during a loop of hits', async () => {
+  it("yields to the event loop on a hit, so a tight loop of hits doesn't starve polling", async () => {
     const database = await postgres.open()
     const { warm, connect } = await openCached(database, { follower: { maxLag: '1h' } })
     await warm(NAME)
@@ -275,7 +275,7 @@ describe.runIf(HAS_POSTGRES)('a query', () => {
     expect(name).toBe('Augusta')
   })
 
-  it('is answered under fake timers', async () => {
+  it('returns a hit under fake timers', async () => {
     const { warm, value, outcomeOf } = await openCached(await postgres.open())
     await warm(NAME)
     vi.useFakeTimers()
@@ -283,7 +283,7 @@ describe.runIf(HAS_POSTGRES)('a query', () => {
     expect(await outcomeOf(() => value(NAME))).toBe('hit')
   })
 
-  it("is not served stale or loaded in the background, whatever the cache's defaults are", async () => {
+  it("is never served stale or reloaded in the background, regardless of the cache's defaults", async () => {
     const loading = { staleWhileRevalidate: '1h', staleIfError: '1h', refreshAhead: '1h', errorTtl: '1h' }
     const database = await postgres.open()
     const cache = new TTLCache({ loading })
@@ -302,7 +302,7 @@ describe.runIf(HAS_POSTGRES)('a query', () => {
     expect(await outcomeOf(async () => expect(await value(NAME)).toBe('Augusta'))).toBe('miss')
   })
 
-  it('is cached for its ttl, passes no tags to a load around it, and ignores aroundTransaction', async () => {
+  it('uses the ttl option, passes no tags to a parent entry, and still hits inside aroundTransaction', async () => {
     const cache = new TTLCache({ inheritTags: true, defaultTtl: '1d' })
     const { warm, value, outcomeOf } = await openCached(await postgres.open(), { cache, options: { ttl: '2m' } })
     await warm(NAME)
@@ -315,8 +315,8 @@ describe.runIf(HAS_POSTGRES)('a query', () => {
   })
 })
 
-describe.runIf(HAS_POSTGRES)('a write', () => {
-  it('is refused in each form of call, and an open transaction goes on', async () => {
+describe.runIf(HAS_POSTGRES)('a write through cacheQueries', () => {
+  it('is rejected for promise, callback, and Query calls, without aborting the open transaction', async () => {
     const database = await postgres.open(BLOG)
     const { connect } = await openCached(database)
     const client = await connect()
@@ -338,7 +338,7 @@ describe.runIf(HAS_POSTGRES)('a write', () => {
 })
 
 describe.runIf(HAS_POSTGRES)('cacheQueries', () => {
-  it('refuses what it cannot work with at once, and names the way out', async () => {
+  it('throws synchronously for an invalid follower, pg module, or option', async () => {
     const { db, cache } = await (await postgres.open()).follow()
     expect(() => cacheQueries(cache as never, pg)).toThrow('the awaited result of followPostgres')
     for (const wrong of [undefined, new pg.Pool(), { ...pg, utils: undefined }, { ...pg, Client: class {} }]) {

@@ -1,4 +1,4 @@
-/** Whatever is not known to be safe goes to the database, and says why. */
+/** A query that isn't known to be safe bypasses the cache, and the statistics say why. */
 import { randomUUID } from 'node:crypto'
 import { describe, expect, it, vi } from 'vitest'
 import { takeClock } from '#kit/faults/take-clock.js'
@@ -86,12 +86,12 @@ const OUTCOMES: Record<string, string> = {
   "select repeat('ö', 100000) from users": 'its result is larger than maxResultSize',
 }
 
-describe.runIf(HAS_POSTGRES && requirePostgresMajor(14) && requirePostgresMajor(18))('the verdict', () => {
+describe.runIf(HAS_POSTGRES && requirePostgresMajor(14) && requirePostgresMajor(18))('query cacheability', () => {
   it.each([
     ['PostgreSQL 14', findPostgresMajor(14)],
     ['the default PostgreSQL', undefined],
     ['PostgreSQL 18', findPostgresMajor(18)],
-  ])('on each kind of statement is as expected on %s', async (_name, programs) => {
+  ])('each kind of statement hits or bypasses the cache with the expected reason, on %s', async (_name, programs) => {
     const server = programs ? await startPostgres({ programs }) : postgres.server()
     const database = await openDatabase(server, SCHEMA, TABLES)
     const { warm, errors } = await openCached(database)
@@ -106,7 +106,7 @@ describe.runIf(HAS_POSTGRES && requirePostgresMajor(14) && requirePostgresMajor(
   })
 })
 
-it.runIf(HAS_POSTGRES)('PostgreSQL reads no word beside a hyphen as the present', async () => {
+it.runIf(HAS_POSTGRES)("PostgreSQL never parses 'now' or 'today' next to a hyphen as the current time", async () => {
   const database = await postgres.open(`${BLOG}
     create function moves(value text) returns boolean language plpgsql as $$
     begin return value::timestamptz between now() - interval '3 days' and now() + interval '3 days';
@@ -119,8 +119,8 @@ it.runIf(HAS_POSTGRES)('PostgreSQL reads no word beside a hyphen as the present'
   expect(await database.value(moving, [[...values, 'today 10:00']])).toEqual(['today 10:00'])
 })
 
-describe.runIf(HAS_POSTGRES)('the database gets', () => {
-  it('the queries of a transaction, also of one that was not awaited', async () => {
+describe.runIf(HAS_POSTGRES)('cacheQueries bypasses the cache', () => {
+  it("for queries in a transaction, even if BEGIN wasn't awaited", async () => {
     const { connect, settle, outcomeOf } = await openCached(await postgres.open())
     const client = await connect()
     await settle(() => client.query(NAME))
@@ -134,7 +134,7 @@ describe.runIf(HAS_POSTGRES)('the database gets', () => {
     expect(await outcomeOf(async () => expect((await client.query(NAME)).rows).toEqual([{ name: 'Ada' }]))).toBe('hit')
   })
 
-  it('cursors, binary results and calls that pg refuses', async () => {
+  it('for cursors, binary results, and calls that pg rejects', async () => {
     const { connect, settle, outcomeOf } = await openCached(await postgres.open())
     const client = await connect()
     await settle(() => client.query(NAME))
@@ -152,7 +152,7 @@ describe.runIf(HAS_POSTGRES)('the database gets', () => {
     expect(() => client.query(null)).toThrow(TypeError)
   })
 
-  it("a query whose to_json may call a user's cast", async () => {
+  it('for a query whose JSON conversion may call a user-defined cast', async () => {
     const cast = `create function label(mood) returns json language sql as 'select to_json(count(*)) from orders';
       create cast (mood as json) with function label(mood)`
     const { warm } = await openCached(await postgres.open(SCHEMA + cast, TABLES))
@@ -162,7 +162,7 @@ describe.runIf(HAS_POSTGRES)('the database gets', () => {
     ])
   })
 
-  it('the queries of a table that has lost its triggers', async () => {
+  it('for a table whose triggers are disabled', async () => {
     const database = await postgres.open()
     const { db, warm } = await openCached(database)
     await database.query('alter table posts disable trigger user')
@@ -170,12 +170,12 @@ describe.runIf(HAS_POSTGRES)('the database gets', () => {
     expect([await warm('select * from posts'), await warm(NAME)]).toEqual(['posts lacks its triggers', 'hit'])
   })
 
-  it('no query more for a shape that is refused, however seldom it comes', async () => {
+  it('without extra statements for a query known to be uncacheable, even if it runs rarely', async () => {
     const { warm, pool, sent } = await openCached(await postgres.open(SCHEMA, TABLES))
     const skip = takeClock()
     for (const text of ['select * from orders where id = 1', 'select users.order_count from users']) {
       await warm(text)
-      // Until its verdict was known, the statement could have changed the session.
+      // Until it was analyzed, the statement could have changed the session.
       skip(1100)
       await pool.query(text)
       sent.length = 0
@@ -187,7 +187,7 @@ describe.runIf(HAS_POSTGRES)('the database gets', () => {
     }
   })
 
-  it('a text whose analysis has failed, with at most one query more per second, until it is analysed again', async () => {
+  it('after a failed analysis, with at most one extra statement per second until a retry succeeds', async () => {
     const { connect, settle, sent, getStats } = await openCached(await postgres.open())
     const skip = takeClock({ isFrozen: true })
     const client = await connect()
@@ -203,8 +203,8 @@ describe.runIf(HAS_POSTGRES)('the database gets', () => {
   })
 })
 
-describe.runIf(HAS_POSTGRES)('the analysis', () => {
-  it('runs once for all values and lengths of a list, and never runs the statement', async () => {
+describe.runIf(HAS_POSTGRES)('query analysis', () => {
+  it('runs once for IN lists of any length and values, and never executes the statement', async () => {
     const database = await postgres.open(SCHEMA, TABLES)
     const query = vi.fn(database.query)
     const { warm } = await openCached(database, { follower: { interval: '1h', query } })
@@ -222,7 +222,7 @@ describe.runIf(HAS_POSTGRES)('the analysis', () => {
     ]).toEqual([false, '2'])
   })
 
-  it('is shared by texts that differ in the UUIDs of their aliases, and so is the result', async () => {
+  it('treats queries that differ only in UUID aliases as one, so they share a cached result', async () => {
     const database = await postgres.open()
     const { db, settle, value } = await openCached(database)
     const read = (alias = randomUUID().replaceAll('-', '_')) =>
@@ -235,7 +235,7 @@ describe.runIf(HAS_POSTGRES)('the analysis', () => {
     expect(await read()).toBe('Augusta')
   })
 
-  it('stops for shapes that never come again, and goes on for the others', async () => {
+  it('skips one-off queries after 200 distinct ones, but still analyzes a repeated query', async () => {
     const database = await postgres.open()
     const query = vi.fn(database.query)
     const { pool, warm, sent } = await openCached(database, { follower: { interval: '1h', query } })
@@ -247,7 +247,7 @@ describe.runIf(HAS_POSTGRES)('the analysis', () => {
     expect([sent.length, await warm(NAME), query.mock.calls.length]).toEqual([100, 'hit', 201])
   })
 
-  it('is limited in rate', async () => {
+  it('is rate limited after a burst of 500 queries, and resumes a second later', async () => {
     const database = await postgres.open()
     const query = vi.fn(database.query)
     const { pool, warm, outcomeOf } = await openCached(database, { follower: { interval: '1h', query } })

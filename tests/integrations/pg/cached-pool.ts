@@ -1,4 +1,4 @@
-/** A pool of `cacheQueries` over a test's database, and ways to see how it has answered a query. */
+/** A `cacheQueries` pool on a test's database, with helpers that show how it served a query. */
 import { createRequire } from 'node:module'
 import { type Cache, TTLCache } from '@mtaio/core'
 import { type CacheQueriesOptions, cacheQueries, type QueryStats } from '@mtaio/core/pg'
@@ -19,7 +19,7 @@ export interface Setup {
   readonly driver?: any
 }
 
-/** By default only `sync()` polls, and a busy machine does not make the cache late. */
+/** By default, only `sync()` polls, and the cache timeout is long enough for a busy machine. */
 export async function openCached(database: Database, setup: Setup = {}) {
   const { cache = new TTLCache(), follower = BY_SYNC, options, driver = pg } = setup
   const following = await database.follow(follower, cache)
@@ -49,7 +49,7 @@ export async function openCached(database: Database, setup: Setup = {}) {
     return outcomeBetween(before, getStats())
   }
 
-  /** Repeats a query until its shape is analysed and its result stored. Returns `'hit'`, or the reason that lasts. */
+  /** Repeats a query until its shape is analyzed and its result is stored. Returns `'hit'` or the lasting bypass reason. */
   async function settle(run: () => Promise<unknown>): Promise<string> {
     let outcome = ''
     // pg rejects a query before its connection is ready again, so the next query may find that busy.
@@ -89,7 +89,7 @@ export async function openCached(database: Database, setup: Setup = {}) {
   }
 }
 
-/** Returns `'hit'`, `'miss'` and the reasons of bypasses, as far as their counts have grown. */
+/** Returns whichever of `'hit'`, `'miss'`, and the bypass reasons have a higher count in `after`. */
 export function outcomeBetween(before: QueryStats, after: QueryStats): string {
   const reasons = Object.keys(after.reasons).filter((reason) => after.reasons[reason] !== before.reasons[reason])
   return [

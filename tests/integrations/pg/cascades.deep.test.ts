@@ -41,7 +41,7 @@ async function open() {
   return { ...openScoped(database), database, pass }
 }
 
-describe.runIf(HAS_POSTGRES)('a cascading write', () => {
+describe.runIf(HAS_POSTGRES)('a cascading write through cachedDriver', () => {
   it.each([
     ['delete from "public"."Sites" where id = 1', ['comments', 'links', 'banners', 'slots']],
     ['update articles set id = 3 where id = 1', ['comments', 'banners', 'slots']],
@@ -61,7 +61,7 @@ describe.runIf(HAS_POSTGRES)('a cascading write', () => {
     expect(bypassed).toEqual(changed)
   })
 
-  it('follows a foreign key that was added later between unfollowed tables', async () => {
+  it('is visible immediately through a foreign key added later between unfollowed tables', async () => {
     const { database, pool, warm, read, pass } = await open()
     for (const migration of [
       'create table owners (id integer primary key)',

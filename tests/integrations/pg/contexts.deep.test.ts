@@ -1,4 +1,4 @@
-/** The rules of scopes on the latest pg and on Node 24, where `AsyncLocalStorage` is another mechanism. */
+/** Runs the scope tests on the latest pg and on Node.js 24, which implements `AsyncLocalStorage` differently. */
 import { testScopes } from './scope-rules.js'
 
 testScopes('pg')

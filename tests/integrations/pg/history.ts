@@ -1,8 +1,8 @@
 /**
- * Records commits and reads of counters, and finds the answers that are older than `cachedDriver` allows.
+ * Records commits and reads of counters, and finds results that are staler than `cachedDriver` allows.
  *
- * A commit is timed after its answer, and a read or a `sync()` before its call. A busy machine thus makes an answer seem
- * younger than it is, and never older.
+ * A commit is timestamped after its response, and a read or `sync()` before its call. A busy machine can therefore make a
+ * result seem fresher than it is, but never staler.
  */
 
 /** A row whose `n` only rises. */
@@ -34,15 +34,15 @@ interface Span {
 interface OldAnswer extends Reader, Span {
   readonly round: string
   readonly lacks: readonly Commit[]
-  /** When the latest `sync()` of its process was called that had ended before the read. */
+  /** The start time of the last `sync()` that this process completed before the read. */
   readonly syncedAt: number
 }
 
-/** The catalog is checked once in this time, ms. */
+/** The interval between catalog checks, in milliseconds. */
 const CHECK_INTERVAL = 1000
 
 export class History {
-  /** What a fault is reported with. */
+  /** The name of the current round, for failure messages. */
   round = ''
   readonly #commits: Commit[] = []
   readonly #oldAnswers: OldAnswer[] = []

@@ -1,4 +1,4 @@
-/** The middleware on Node 24, where `AsyncLocalStorage` is another mechanism than before. */
+/** Runs the middleware tests on Node.js 24, which implements `AsyncLocalStorage` differently. */
 import { describeMiddleware } from './middleware.js'
 
 describeMiddleware()

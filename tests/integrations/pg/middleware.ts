@@ -1,4 +1,7 @@
-/** The tests of the middleware of docs/queries.md, as it is printed, on real servers. Two files run them on two Nodes. */
+/**
+ * Tests the middleware printed in docs/queries.md on real servers. Two files run these tests, on different Node.js
+ * versions.
+ */
 import { once } from 'node:events'
 import {
   Agent,
@@ -154,8 +157,8 @@ export function describeMiddleware(): void {
     }
   }
 
-  describe.runIf(HAS_POSTGRES).each(Object.keys(FRAMEWORKS))(`%s on Node ${process.versions.node}`, (framework) => {
-    it('caches GET requests to its routes, and no other request on the same socket', async () => {
+  describe.runIf(HAS_POSTGRES).each(Object.keys(FRAMEWORKS))(`%s on Node.js ${process.versions.node}`, (framework) => {
+    it('caches queries only for GET requests to its routes, even when other requests share the socket', async () => {
       const { database, sync, readName, steps, sockets, ask, outcomeOf, expectHit } = await start(framework)
       for (const body of [undefined, { id: 1 }, LARGE_BODY]) {
         await expectHit()
@@ -174,7 +177,7 @@ export function describeMiddleware(): void {
       expect(sockets.opened).toBe(1)
     })
 
-    it("doesn't delete a row that another writer has changed so that it no longer matches", async () => {
+    it("reads fresh rows in write requests, so a stale result can't cause a wrong delete", async () => {
       const { database, pool, sync, steps, send, answerTo, expectHit } = await start(framework)
       const findDrafts = async () => (await pool.query("select id from products where status = 'draft'")).rows
       stopClocks()
@@ -191,7 +194,7 @@ export function describeMiddleware(): void {
       }
     })
 
-    it("keeps users' rows separate, and sees a logout immediately if the route checks it in uncached", async () => {
+    it("keeps users' rows separate, and sees a logout immediately if the route checks it in uncached()", async () => {
       const { database, pool, uncached, steps, send, answerTo, outcomeOf } = await start(framework)
       steps.handle = async (token) => {
         const { rows } = await uncached<any>(() => pool.query('select favorite from logins where token = $1', [token]))
@@ -207,7 +210,7 @@ export function describeMiddleware(): void {
       expect(await visitAll()).toMatchObject([nothing, desk, nothing])
     })
 
-    it('keeps concurrent requests apart on an exhausted pool', async () => {
+    it("caches only its own routes' queries when concurrent requests exhaust the pool", async () => {
       const { getStats, steps, send, answerTo } = await start(framework)
       const agent = new Agent({ keepAlive: true })
       onTestFinished(() => agent.destroy())
@@ -224,7 +227,7 @@ export function describeMiddleware(): void {
       expect(reasons).not.toHaveProperty(['its scope has ended'])
     })
 
-    it('ends the scope of a request that is aborted before or after its middleware', async () => {
+    it('ends the cached() scope when a request is aborted before or after the middleware runs', async () => {
       const { readName, steps, sockets, send, ask, outcomeOf, expectHit } = await start(framework)
       const usual = { ...steps }
       for (const [index, step] of ['before', 'handle'].entries()) {

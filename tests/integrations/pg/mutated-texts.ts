@@ -35,13 +35,13 @@ const TEXTS = [
   'select 1 as "; select 2 --", \'$$\' /* ; select 3 */ from t1',
 ]
 
-/** A value gives way to another one, often of the same class. */
+/** Replacement values. A value is often replaced with another of the same class. */
 const NUMBERS = '0 1 2 3 24 25 007 2147483647 2147483648 2147483649 9223372036854775808 1.5 2. 1e2'.split(' ')
 const STRINGS = ["'a'", "'1'", "''", "'it''s'", "';'", "'2020-01-02'", "'*/'", "'\"'", "'\\'", "'\\''"]
 const PARAMETERS = ['$1', '$2', '$3', '$4', '$01', '$4294967297']
 const VALUE = /'[^']*'|\$\d+|(?<![\w.])\d+(?![\w.])/g
 
-/** What begins, ends or joins tokens. */
+/** Fragments that begin, end, or join tokens. */
 const PIECES = [
   ...`' '' " \\ \\' $ $$ $a$ ; -- /* */ /**/ - + * / . , ( ) e E' b x u& _ 0 1 0x é :: in`.split(' '),
   ...[' ', '\n', '\r', '\t', '\f', '\v', '\u00a0', "'\n'", '; select 2', '; select 2 --', ', t2', ' for update'],

@@ -2,7 +2,7 @@
 import { type PostgresTables, postgresSetup } from '@mtaio/core/postgres'
 import { seededRandom } from '../../../packages/policies/src/testing/seeded-random.js'
 
-/** Returns an integer from 0 up to, but without, `limit`. */
+/** Returns an integer from 0 up to, but not including, `limit`. */
 export type Draw = (limit: number) => number
 
 export interface Query {

@@ -65,7 +65,7 @@ class Trial {
   readonly #statements: string[] = []
   /** Counts the reads that the database would answer with rows, once the shapes of a round are analysed. */
   readonly settled = { reads: 0, hits: 0 }
-  /** Counts the hits of the first reads after `sync()`, which are those that could be old. */
+  /** Counts hits among the first reads after `sync()`, which are the ones that could be stale. */
   hitsAfterSync = 0
 
   constructor(
@@ -173,7 +173,7 @@ async function openCaches(kind: string): Promise<Cache[]> {
 }
 
 describe.each(SERVERS)('on $name', ({ isInstalled, programs }) => {
-  describe.runIf(isInstalled)('after sync(), cached queries equal the database, and most are hits', () => {
+  describe.runIf(isInstalled)('after random writes, DDL, and sync()', () => {
     let server: PostgresServer
     beforeAll(async () => {
       server = await startPostgres({ programs, settings: { deadlock_timeout: '50ms', jit: 'off' } })
@@ -187,7 +187,7 @@ describe.each(SERVERS)('on $name', ({ isInstalled, programs }) => {
       CACHE_KINDS[(firstKind + trial) % CACHE_KINDS.length]!,
       Math.floor(trial / CACHE_KINDS.length),
     ])
-    it.each(runs)('in %s, cycle %i', async (kind, cycle) => {
+    it.each(runs)('cached queries match the database and most are hits, in %s, cycle %i', async (kind, cycle) => {
       const kindIndex = CACHE_KINDS.indexOf(kind)
       const draw = seededRandom(SEED * 1_000_003 + cycle * 100 + kindIndex * 10 + (programs ? 1 : 0))
       const database = await openDatabase(server, schemaOf(draw), TABLES)

@@ -1,4 +1,4 @@
-/** A process sees its writes to the tables that they name. The clocks stand still, so no poll can bring a write. */
+/** A process sees its own writes to the tables that they name. The clocks are frozen, so no poll can deliver a write. */
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { BLOG, BLOG_TABLES, HAS_POSTGRES, requireFramework, usePostgres } from '../postgres/database.js'
 import { NAME, RENAME } from './cached-pool.js'
@@ -13,7 +13,7 @@ const TITLE = 'select title from posts where id = 10'
 const RENAME_TO = 'update users set name = $1 where id = 1'
 const JUST_WRITTEN = 'this process has just written its table'
 
-describe.runIf(HAS_POSTGRES).each(['pg', 'pg-oldest'])('with %s, a process sees', (moduleName) => {
+describe.runIf(HAS_POSTGRES).each(['pg', 'pg-oldest'])('read-your-writes in cachedDriver with %s', (moduleName) => {
   async function open() {
     const database = await postgres.open(SCHEMA, { ...BLOG_TABLES, names: [] })
     const { pass } = stopClocks()
@@ -29,7 +29,7 @@ describe.runIf(HAS_POSTGRES).each(['pg', 'pg-oldest'])('with %s, a process sees'
     return { ...scoped, database, writer, pass, poll }
   }
 
-  it('a write that it has sent before its first poll, and commits after it', async () => {
+  it('sees a write that was sent before the first poll and committed after it', async () => {
     const database = await postgres.open()
     stopClocks()
     const { openPool, warm, read } = openScoped(database, { module: requireFramework(moduleName) })
@@ -41,7 +41,7 @@ describe.runIf(HAS_POSTGRES).each(['pg', 'pg-oldest'])('with %s, a process sees'
     expect(await read(NAME)).toBe('Augusta')
   })
 
-  it('each kind of write at once, while other tables keep their hits', async () => {
+  it('sees each kind of write immediately, while other tables keep their hits', async () => {
     const { writer, read, warm, outcomeOf, poll } = await open()
     await warm(TITLE)
     await writer.query(RENAME)
@@ -59,7 +59,7 @@ describe.runIf(HAS_POSTGRES).each(['pg', 'pg-oldest'])('with %s, a process sees'
     }
   })
 
-  it('a transaction from its commit on, also if polls came while it was open', async () => {
+  it("sees a transaction's write once it commits, even if a poll ran while it was open", async () => {
     const { writer, read, poll } = await open()
     for (const text of ['begin', RENAME, 'select 1']) await writer.query(text)
     await poll()
@@ -68,7 +68,7 @@ describe.runIf(HAS_POSTGRES).each(['pg', 'pg-oldest'])('with %s, a process sees'
     expect(await read(NAME)).toBe('Augusta')
   })
 
-  it('a write that pg has queued behind other statements', async () => {
+  it('sees a write that pg queued behind other statements', async () => {
     const { writer, database, read, poll } = await open()
     const holder = await database.begin('select pg_advisory_xact_lock(1)')
     const [first, ...others] = ['select 1', 'select pg_advisory_xact_lock(1)', RENAME].map((text) => writer.query(text))
@@ -79,7 +79,7 @@ describe.runIf(HAS_POSTGRES).each(['pg', 'pg-oldest'])('with %s, a process sees'
     expect(await read(NAME)).toBe('Augusta')
   })
 
-  it('a named statement, also if a call gives only its name', async () => {
+  it("sees a named statement's write, even if the call passes only the name", async () => {
     const { writer, read, poll } = await open()
     await writer.query({ name: 'rename', text: RENAME_TO, values: ['First'] })
     expect(await read(NAME)).toBe('First')
@@ -89,7 +89,7 @@ describe.runIf(HAS_POSTGRES).each(['pg', 'pg-oldest'])('with %s, a process sees'
     expect(await read(NAME)).toBe('Second')
   })
 
-  it('a write already in its callback, and has hits again after one poll', async () => {
+  it('sees a write from inside its callback, and gets hits again after one poll', async () => {
     const { writer, read, poll, outcomeOf } = await open()
     expect(await new Promise((resolve) => writer.query(RENAME, () => resolve(read(NAME))))).toBe('Augusta')
     await poll()
@@ -97,7 +97,7 @@ describe.runIf(HAS_POSTGRES).each(['pg', 'pg-oldest'])('with %s, a process sees'
     expect(await outcomeOf(() => read(NAME))).toBe('hit')
   })
 
-  it('its REFRESH and its ALTER, which fire no trigger', async () => {
+  it('sees REFRESH MATERIALIZED VIEW and ALTER TABLE, which fire no trigger', async () => {
     const { writer, read, warm, poll } = await open()
     const viewed = 'select name from names where id = 1'
     for (const [name, refresh] of [
@@ -119,7 +119,7 @@ describe.runIf(HAS_POSTGRES).each(['pg', 'pg-oldest'])('with %s, a process sees'
     expect(await read(TITLE)).toBe('NOTES')
   })
 
-  it('no write in a SELECT that contains words such as copy and update', async () => {
+  it("doesn't treat a SELECT that contains words such as copy and update as a write", async () => {
     const { read, warm, outcomeOf } = await open()
     const text = "select name as copy from users where name <> 'product-update'"
     await read(text)
@@ -127,7 +127,7 @@ describe.runIf(HAS_POSTGRES).each(['pg', 'pg-oldest'])('with %s, a process sees'
     await warm(text)
   })
 
-  it('the write of a function only within the bound', async () => {
+  it('sees a write made inside a SQL function only after 1.5 polling intervals', async () => {
     const { writer, read, pass } = await open()
     await writer.query('select rename()')
     expect(await read(NAME)).toBe('Ada')

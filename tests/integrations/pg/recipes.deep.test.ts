@@ -11,7 +11,7 @@ import { outcomeBetween } from './cached-pool.js'
 import { pg, runSetUp, withoutImports, withPoolSettings } from './printed-set-up.js'
 import { POOL_SETTINGS, SETTINGS, SHOP, SHOP_ORMS, type ShopOrm } from './shop-orms.js'
 
-/** It changes the answer to every read. */
+/** Changes the result of every read. */
 const CHANGE = `
   update products set name = name || ' XL';
   insert into products values (4, 'Table', 'live', '2030-04-01Z', '{"color": "red"}', '{home}');
@@ -111,7 +111,7 @@ async function expectRefusal(write: PromiseLike<unknown>): Promise<void> {
   expect(String(refusal?.cause ?? refusal)).toContain('send UPDATE through the plain pool')
 }
 
-describe.runIf(HAS_POSTGRES).each(Object.keys(SHOP_ORMS))('%s', (name) => {
+describe.runIf(HAS_POSTGRES).each(Object.keys(SHOP_ORMS))('the %s query caching recipe', (name) => {
   let loading: ShopOrm | Promise<ShopOrm> | undefined
   /** Generating Prisma's client takes seconds, so the tests of an ORM share that. */
   const loadShop = async (): Promise<ShopOrm> => (loading ??= SHOP_ORMS[name]!())
@@ -165,13 +165,13 @@ describe.runIf(HAS_POSTGRES).each(Object.keys(SHOP_ORMS))('%s', (name) => {
     return { shop, database, follower, ways }
   }
 
-  it('caches ordinary reads until a write, and no other reads on an exhausted pool', async () => {
+  it('caches common reads until a write, and leaves plain reads uncached on an exhausted pool', async () => {
     const { shop, database, setUp, ways } = await openWithDriver()
     await expectHitsUntilChange(ways, shop.reads, () => database.query(CHANGE).then(setUp.sync))
     await expectOnlyCachedReadsCounted(ways, shop.reads.count!)
   })
 
-  it('sees its own write at once', async () => {
+  it('reads its own write immediately', async () => {
     const { shop, ways } = await openWithDriver()
     const read = shop.reads['by key']!
     const { before } = await readUntilHits(ways, { before: read })
@@ -189,7 +189,7 @@ describe.runIf(HAS_POSTGRES).each(Object.keys(SHOP_ORMS))('%s', (name) => {
     expect(await readUntilHits(ways, { after: read })).toStrictEqual({ after })
   })
 
-  it('caches a read through cacheQueries until a write, and refuses to write there', async () => {
+  it('caches reads through cacheQueries until the rows change, and rejects writes on that pool', async () => {
     const { shop, database, follower, ways } = await openWithFollower()
     const reads = { 'by key': shop.reads['by key']!, join: shop.reads.join! }
     await expectHitsUntilChange(ways, reads, () => database.query(CHANGE).then(() => follower.sync()))

@@ -24,7 +24,7 @@ export function testScopes(moduleName: string): void {
   const module = requireFramework(moduleName)
   const postgres = usePostgres()
 
-  /** Leaves an outdated result of `NAME` in the cache, so that each answer tells where it is from. */
+  /** Leaves a stale result for `NAME` in the cache, so that each result shows where it came from. */
   async function openOutdated() {
     const database = await postgres.open(SCHEMA)
     stopClocks()
@@ -34,8 +34,8 @@ export function testScopes(moduleName: string): void {
     return { ...scoped, database, name: () => scoped.value(NAME) }
   }
 
-  describe.runIf(HAS_POSTGRES)('a scope', () => {
-    it('does not pass to the callbacks of a socket that the option stream has opened in it', async () => {
+  describe.runIf(HAS_POSTGRES)('a cached() scope', () => {
+    it("doesn't leak into callbacks on a socket that pg's stream option opened inside it", async () => {
       const { cached, openPool } = await openOutdated()
       const stream = () => {
         const socket = connect(postgres.server().port, '127.0.0.1')
@@ -52,7 +52,7 @@ export function testScopes(moduleName: string): void {
       await scope
     })
 
-    it('keeps its callers apart from others that wait for an exhausted pool', async () => {
+    it('applies only to its own queries when other callers wait for the same exhausted pool', async () => {
       const { cached, uncached, openPool } = await openOutdated()
       const pool = openPool({ max: 2 })
       const byConnect = (resolve: (name: string) => void) =>
@@ -76,7 +76,7 @@ export function testScopes(moduleName: string): void {
       expect(names).toEqual(Array.from({ length: 12 }, () => [CACHED, CURRENT, CURRENT]).flat())
     })
 
-    it('does not reach the events of a client that has connected inside of it', async () => {
+    it("doesn't leak into the events and callbacks of a client that connected inside it", async () => {
       const { cached, driver, database } = await openOutdated()
       const client = new driver.Client(database.url)
       onTestFinished(() => client.end())
@@ -93,7 +93,7 @@ export function testScopes(moduleName: string): void {
       await open
     })
 
-    it('goes on in a callback, and learns of its writes', async () => {
+    it('extends into query callbacks, and stops serving hits after a write in one', async () => {
       const { cached, pool } = await openOutdated()
       const client = await pool.connect()
       onTestFinished(() => client.release())
@@ -103,7 +103,7 @@ export function testScopes(moduleName: string): void {
       expect(nameIn(await cached(() => afterSet(VISIT).then(() => client.query(NAME))))).toBe(CURRENT)
     })
 
-    it('covers a query that starts when it is awaited, and passes on results and errors', async () => {
+    it('covers a lazy query that starts when awaited, and propagates results and errors', async () => {
       const { cached, uncached, name } = await openOutdated()
       // biome-ignore lint/suspicious/noThenProperty: the query builders of ORMs are such objects
       const lazy = () => ({ then: (resolve: (name: string) => void) => name().then(resolve) })
@@ -119,7 +119,7 @@ export function testScopes(moduleName: string): void {
       expect(await name()).toBe(CURRENT)
     })
 
-    it('ends with its work, and a later read gets a reason', async () => {
+    it('ends when its function settles, so a later read bypasses the cache with a reason', async () => {
       const { cached, name, outcomeOf } = await openOutdated()
       for (const end of [() => undefined, () => Promise.reject(new Error('no luck'))]) {
         let late: Promise<string> | undefined
@@ -139,7 +139,7 @@ export function testScopes(moduleName: string): void {
       }
     })
 
-    it('can be left and entered again, and outlasts the scopes inside of it', async () => {
+    it('supports nested cached() and uncached() calls, and stays active after they end', async () => {
       const { cached, uncached, name } = await openOutdated()
       const names = await cached(async () => [
         await cached(name),
@@ -150,7 +150,7 @@ export function testScopes(moduleName: string): void {
       expect(names).toEqual([CACHED, CURRENT, CACHED, CACHED])
     })
 
-    it('has no hit after a statement that may write, and other scopes keep theirs', async () => {
+    it('bypasses the cache after a statement that may write, while other scopes still get hits', async () => {
       const { cached, name, pool, read } = await openOutdated()
       const writes = [
         VISIT,
@@ -159,7 +159,7 @@ export function testScopes(moduleName: string): void {
         `set lock_timeout = 0; ${VISIT}`,
         'begin; commit',
       ]
-      // In the later rounds the verdicts on the SELECTs are known.
+      // In the later rounds, the SELECTs have already been analyzed.
       for (const write of [...writes, ...writes, ...writes]) {
         expect(await cached(async () => [await name(), await pool.query(write).then(name)]), write).toEqual([
           CACHED,
@@ -169,7 +169,7 @@ export function testScopes(moduleName: string): void {
       expect(await read(NAME)).toBe(CACHED)
     })
 
-    it('learns of the writes in the scopes inside of it and around it, and in uncached', async () => {
+    it('bypasses the cache after a write in a nested scope, an enclosing scope, or uncached()', async () => {
       const { cached, uncached, name, value } = await openOutdated()
       const write = () => value(VISIT)
       expect(await cached(() => cached(write).then(name))).toBe(CURRENT)
@@ -178,7 +178,7 @@ export function testScopes(moduleName: string): void {
       expect(await cached(() => uncached(() => cached(write)).then(name))).toBe(CURRENT)
     })
 
-    it('starts afresh in the context of one that has written and ended', async () => {
+    it('gets hits when it starts in the async context of a scope that wrote and has ended', async () => {
       const { cached, read, value } = await openOutdated()
       const { late } = await cached(async () => {
         await value(VISIT)
@@ -187,7 +187,7 @@ export function testScopes(moduleName: string): void {
       expect(await late).toBe(CACHED)
     })
 
-    it('keeps its hits after SET, RESET and SHOW, but shares none between settings', async () => {
+    it("still gets hits after SET, RESET, and SHOW, but doesn't share results between time zones", async () => {
       const { cached, name, pool } = await openOutdated()
       const after = (text: string) => cached(() => pool.query(text).then(name))
       for (const text of ['SET lock_timeout TO 0; SET statement_timeout TO 0;', 'reset all', 'show timezone']) {
@@ -196,12 +196,12 @@ export function testScopes(moduleName: string): void {
       expect([await after("set time zone 'Asia/Tokyo'"), await after('reset timezone')]).toEqual([CURRENT, CACHED])
     })
 
-    it('keeps its hits after a login check in uncached', async () => {
+    it('still gets hits after a read-only login check in uncached()', async () => {
       const { cached, uncached, name, value } = await openOutdated()
       await eventually(() => cached(() => uncached(() => value(LOGIN)).then(name))).toBe(CACHED)
     })
 
-    it('has its later reads analysed after a write', async () => {
+    it('still analyzes reads after a write, so that other scopes can cache them', async () => {
       const { cached, value, read, outcomeOf } = await openOutdated()
       const titles = 'select title from posts'
       const afterWrite = () => outcomeOf(() => cached(() => value(VISIT).then(() => value(titles))))
@@ -209,7 +209,7 @@ export function testScopes(moduleName: string): void {
       expect(await outcomeOf(() => read(titles))).toBe('miss')
     })
 
-    it('has a hit after a SELECT outside without a statement of its own', async () => {
+    it('gets a hit without an extra statement after a SELECT outside the scope', async () => {
       const { read, value, sent, getStats } = await openOutdated()
       const statementsOfRequest = async () => {
         sent.length = 0
@@ -221,7 +221,7 @@ export function testScopes(moduleName: string): void {
       expect([await statementsOfRequest(), getStats().bypasses]).toEqual([[LOGIN], bypasses])
     })
 
-    it('notices that a SELECT outside has changed the session', async () => {
+    it("doesn't reuse a result after a SELECT outside the scope changes the session's time zone", async () => {
       const { read, value } = await openOutdated()
       for (const zone of ['Asia/Tokyo', 'Asia/Seoul', 'Asia/Dubai']) {
         await value("select set_config('timezone', $1, false)", [zone])
@@ -230,8 +230,8 @@ export function testScopes(moduleName: string): void {
     })
   })
 
-  describe.runIf(HAS_POSTGRES)('a loader of mtaio', () => {
-    it('gets no hit, in a scope or around one, also after an await', async () => {
+  describe.runIf(HAS_POSTGRES)('a query in a getOrSet loader', () => {
+    it('bypasses the query cache whether cached() is inside or outside the loader, even after an await', async () => {
       const { cached, name, cache, read, outcomeOf } = await openOutdated()
       for (const each of [cache, new TTLCache()]) {
         expect(await cached(() => each.getOrSet('inside', () => nextTurn().then(name)))).toBe(CURRENT)
@@ -243,7 +243,7 @@ export function testScopes(moduleName: string): void {
       expect(await cached(() => cache.getOrSet('before', name).then(name))).toBe(CACHED)
     })
 
-    it('gets no hit from an exhausted pool, also through ReadClient, and its neighbours do', async () => {
+    it('bypasses the query cache on an exhausted pool, even with ReadClient, while other reads hit', async () => {
       const { cached, cache, pool, openPool, ReadClient } = await openOutdated()
       const reads = openPool({ Client: ReadClient })
       const ways = [() => cached(() => pool.query(NAME)).then(nameIn), () => reads.query(NAME).then(nameIn)]
@@ -256,7 +256,7 @@ export function testScopes(moduleName: string): void {
   })
 
   describe.runIf(HAS_POSTGRES)('ReadClient', () => {
-    it('gets no hit in uncached, or after a write of its scope', async () => {
+    it('bypasses the cache inside uncached(), and after a write in the same scope', async () => {
       const { ReadClient, openPool, cached, uncached, value } = await openOutdated()
       const reads = openPool({ Client: ReadClient })
       const name = () => reads.query(NAME).then(nameIn)
@@ -264,7 +264,7 @@ export function testScopes(moduleName: string): void {
       expect(answers).toEqual([CACHED, CURRENT, CURRENT])
     })
 
-    it('needs no scope, refuses writes, and shares the follower and the writes of the process', async () => {
+    it("caches without cached(), rejects writes, and sees the driver's sync() and writes", async () => {
       const { ReadClient, database, value, sync, polled } = await openOutdated()
       const reads = new module.Pool({ connectionString: database.url, Client: ReadClient })
       onTestFinished(() => reads.end())

@@ -30,7 +30,7 @@ const INTERVALS = [100, 250, 600]
 /** Each process has more readers than its pool has connections. */
 const [READERS, CONNECTIONS] = [5, 2]
 const WRITES_PER_ROUND = 4
-/** An old answer lacks a commit that came before its call. Only such answers put the bound to the test. */
+/** A stale result lacks a commit that preceded its call. Only such results test the staleness bound. */
 const ENOUGH = { hits: 500, oldAnswers: 50, olderThanHalfTheBound: 5, waitsOutside: 50 }
 
 /** Migrations give `drafts` its triggers, and take them away. The other tables always have them. */
@@ -265,7 +265,7 @@ async function openProxy(database: Database): Promise<[FaultProxy, url: string]>
   return [proxy, url.href]
 }
 
-/** Runs a trial, expects no fault in it, and returns the counts that are too low for that to mean something. */
+/** Runs a trial, expects no violations, and returns the counts that are too low for the trial to be meaningful. */
 async function runTrial(kind: string, interval: number, draw: Draw): Promise<[string, number][]> {
   const database = await postgres.open(SCHEMA, FOLLOWED)
   const [[polls, pollsUrl], [loads, url]] = [await openProxy(database), await openProxy(database)]
@@ -300,9 +300,9 @@ async function runTrial(kind: string, interval: number, draw: Draw): Promise<[st
   return Object.entries(counts).filter(([name, count]) => count < ENOUGH[name as keyof typeof counts])
 }
 
-describe.runIf(HAS_POSTGRES)('a hit is at most 1.5 intervals old, and no other read is old', () => {
+describe.runIf(HAS_POSTGRES)('cachedDriver under racing writes and failures', () => {
   const runs = CACHE_KINDS.flatMap((kind) => range(CYCLES).map((cycle) => [kind, cycle] as const))
-  it.each(runs)('in %s, cycle %i', async (kind, cycle) => {
+  it.each(runs)('hits are at most 1.5 poll intervals stale and other reads fresh (%s, run %i)', async (kind, cycle) => {
     const draw = seededRandom(SEED * 1_000_003 + cycle * 100 + CACHE_KINDS.indexOf(kind))
     let shortfalls: unknown[] = []
     for (const interval of INTERVALS) {

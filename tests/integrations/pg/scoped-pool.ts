@@ -1,4 +1,4 @@
-/** A pool of `cachedDriver` over a test's database, and ways to see how it has answered a query. */
+/** A `cachedDriver` pool on a test's database, with helpers that show how it served a query. */
 import { TTLCache } from '@mtaio/core'
 import { type CachedDriverOptions, cachedDriver } from '@mtaio/core/pg'
 import { onTestFinished } from 'vitest'
@@ -12,7 +12,7 @@ export interface ScopedSetup {
   readonly module?: any
 }
 
-/** By default a busy machine makes neither a poll nor the cache late. */
+/** The default timeout is long enough for polls and cache lookups on a busy machine. */
 export function openScoped(database: Pick<Database, 'url'>, setup: ScopedSetup = {}) {
   const { options, module = pg } = setup
   const cache = options?.cache ?? new TTLCache()
@@ -58,7 +58,7 @@ export function openScoped(database: Pick<Database, 'url'>, setup: ScopedSetup =
   /** Returns the first column of the first row. It opens no scope. */
   const value = async (text: string, values?: unknown[]): Promise<any> =>
     Object.values((await pool.query(text, values)).rows[0] ?? {})[0]
-  /** The same in a scope of its own. */
+  /** Like `value`, but in its own `cached()` scope. */
   const read = (text: string, values?: unknown[]) => cached(() => value(text, values))
 
   return {

@@ -9,7 +9,7 @@ const postgres = usePostgres()
 
 const COUNT = 'select count(*)::integer from posts'
 
-describe.runIf(HAS_POSTGRES)('a session that changes on every request', () => {
+describe.runIf(HAS_POSTGRES)('cachedDriver with a database session that changes on every request', () => {
   /** Row security on `posts` applies to both returned roles, but not to the pool's own role, `app`. */
   async function open() {
     const database = await postgres.open(`${BLOG} alter table posts enable row level security;
@@ -24,7 +24,7 @@ describe.runIf(HAS_POSTGRES)('a session that changes on every request', () => {
     return { ...scoped, first, second, pass }
   }
 
-  it('sends no extra statement if a hit is impossible', async () => {
+  it("sends no session check when the query can't be a hit anyway", async () => {
     const { cached, pool, sent, first, second } = await open()
     for (const request of [
       ["select set_config('app.tenant', '7', false)", NAME],
@@ -58,7 +58,7 @@ describe.runIf(HAS_POSTGRES)('a session that changes on every request', () => {
     }).toEqual(request)
   })
 
-  it('gives a role that is exempt from row security its hits immediately', async () => {
+  it('serves hits immediately after switching back to a role that is exempt from row security', async () => {
     const { pool, read, outcomeOf, first } = await open()
     for (const change of ['reset role', 'SET ROLE APP', 'set role "app"', 'set role none', 'discard all']) {
       await pool.query(`set role ${first}`)
@@ -68,7 +68,7 @@ describe.runIf(HAS_POSTGRES)('a session that changes on every request', () => {
     }
   })
 
-  it('checks once a second if set_config overrides the role that a statement named', async () => {
+  it('checks the session only once a second when set_config keeps overriding RESET ROLE', async () => {
     const { pool, read, outcomeOf, sent, pass, first } = await open()
     const request = ['reset role', `select set_config('role', '${first}', false)`]
     for (let round = 0; round < 2; round++) {
@@ -94,7 +94,7 @@ describe.runIf(HAS_POSTGRES)('with a tracer that sets application_name before ev
     }
   }
 
-  it('a query hits without a statement, unless it reads that setting', async () => {
+  it('a hit sends no statement, and a query that reads application_name bypasses the cache', async () => {
     stopClocks()
     const { warm, read, sent } = openScoped(await postgres.open(), { module: { ...pg, Client } })
     await warm(NAME)

@@ -34,7 +34,7 @@ interface Client {
 }
 
 export interface ShopOrm {
-  /** The names that its recipe takes for granted. */
+  /** The variables that its recipe assumes are in scope. */
   readonly names: object
   /** Replaces some of `names` with versions that add `SETTINGS`. Absent if the ORM takes them from its pool. */
   readonly namesWithSettings?: object

@@ -35,7 +35,7 @@ async function openWarm(database: Pick<Database, 'url'>, latency = 0) {
   return { ...scoped, pass, check }
 }
 
-describe.runIf(HAS_POSTGRES)('the snapshot check of cachedDriver', () => {
+describe.runIf(HAS_POSTGRES)("cachedDriver's snapshot check, which skips polls when nothing has committed", () => {
   let server: PostgresServer
   beforeAll(async () => {
     server = await startPostgres({ settings })
@@ -98,7 +98,7 @@ describe.runIf(HAS_POSTGRES)('the snapshot check of cachedDriver', () => {
     expect(await read(third)).toBe(0.33)
   })
 
-  it('repeats a failed invalidation', async () => {
+  it("doesn't skip the retry of a failed invalidation", async () => {
     const database = await openDatabase(server)
     const { cache, sync, read, warm, outcomeOf, errors } = await openWarm(database)
     await database.query(RENAME)
@@ -110,7 +110,7 @@ describe.runIf(HAS_POSTGRES)('the snapshot check of cachedDriver', () => {
     expect([await read(NAME), await outcomeOf(() => read(TITLE))]).toEqual(['Augusta', 'hit'])
   })
 
-  it('notices a failover to a copy with the same snapshot', async () => {
+  it('detects a failover to a promoted replica that has the same snapshot', async () => {
     const database = await openDatabase(server)
     const proxy = await FaultProxy.open(server.port)
     const { check, pass, read, outcomeOf, pool } = await openWarm({
@@ -176,7 +176,7 @@ describe.runIf(HAS_POSTGRES)('the snapshot check of cachedDriver', () => {
     expect(await read(NAME)).toBe('Augusta')
   })
 
-  it('is disabled for a role that may not identify its backend', async () => {
+  it("is disabled without an error when the role can't call pg_conf_load_time", async () => {
     const database = await openDatabase(server)
     await database.asSuperuser('revoke execute on function pg_conf_load_time from public')
     const { check, errors } = await openWarm(database)

@@ -1,4 +1,4 @@
-/** `cachedDriver` starts whatever the database lacks, says once what that is, and notices the cure by itself. */
+/** `cachedDriver` starts even if the database isn't ready, reports the problem once, and detects the fix automatically. */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { CacheConfigError } from '@mtaio/core'
 import { cachedDriver } from '@mtaio/core/pg'
@@ -38,8 +38,8 @@ function start(database: { url: string }, setup?: ScopedSetup) {
   return { ...scoped, pass, reach, endure }
 }
 
-describe.runIf(HAS_POSTGRES)('a start', () => {
-  it('opens no connection for polls before the first SELECT in a scope', async () => {
+describe.runIf(HAS_POSTGRES)('cachedDriver startup', () => {
+  it('opens no polling connection before the first SELECT inside cached()', async () => {
     const { cached, value, sync, sent, clients } = start(await postgres.open())
     await value(NAME)
     await cached(() => value(RENAME))
@@ -50,7 +50,7 @@ describe.runIf(HAS_POSTGRES)('a start', () => {
   it.each([
     ['without the migration', ''],
     ['with the SQL of 1.2', SQL_1_2],
-  ])('%s says once what to run, and caches after that', async (_name, sql) => {
+  ])('%s, reports the setup command once, and starts caching after the setup runs', async (_name, sql) => {
     const database = await postgres.open(BLOG + sql, {})
     const { endure, reach, errors } = start(database)
     await endure(NOT_SET_UP)
@@ -60,7 +60,7 @@ describe.runIf(HAS_POSTGRES)('a start', () => {
     expect(errors).toHaveLength(1)
   })
 
-  it('with the SQL of 1.6 needs no migration', async () => {
+  it("caches and invalidates with release 1.6's setup SQL, without a new migration", async () => {
     const database = await postgres.open(BLOG + SQL_1_6, {})
     const { reach, read, pass, errors } = start(database)
     await reach('hit')
@@ -69,7 +69,7 @@ describe.runIf(HAS_POSTGRES)('a start', () => {
     expect([await read(NAME), errors]).toEqual(['Augusta', []])
   })
 
-  it('without the database fails queries as pg does, and caches when that is there', async () => {
+  it("rejects queries with pg's error while the database is unreachable, and caches once it's up", async () => {
     const database = await postgres.open()
     const proxy = await FaultProxy.open(postgres.server().port)
     const cut = { what: 'cut' } as const
@@ -80,7 +80,7 @@ describe.runIf(HAS_POSTGRES)('a start', () => {
     await reach('hit')
   })
 
-  it('without a way to the database for its polls says so once for each outage', async () => {
+  it('reports one error per outage of the polling connection, and keeps serving queries', async () => {
     const database = await postgres.open()
     const proxy = await FaultProxy.open(postgres.server().port)
     const connectionString = database.url.replace(/:\d+\//, `:${proxy.port}/`)
@@ -96,7 +96,7 @@ describe.runIf(HAS_POSTGRES)('a start', () => {
     expect(errors[0].message).toMatch(/ECONNRESET.*the address and the password/)
   })
 
-  it('with a wrong password says so once, without the password', async () => {
+  it('reports a wrong password once, without revealing it', async () => {
     const database = await postgres.open()
     await database.asSuperuser("create role guarded login password 'right' in role app")
     const rules = await database.asSuperuser('show hba_file')
@@ -118,7 +118,7 @@ describe.runIf(HAS_POSTGRES)('a start', () => {
     expect(errors).toHaveLength(1)
   })
 
-  it('without a cache of the application warns of each problem', async () => {
+  it('emits a process warning for each problem when the cache option is omitted', async () => {
     const database = await postgres.open(BLOG, {})
     const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {})
     onTestFinished(() => warn.mockRestore())
@@ -133,8 +133,8 @@ describe.runIf(HAS_POSTGRES)('a start', () => {
   })
 })
 
-describe.runIf(HAS_POSTGRES)('the followed tables', () => {
-  it('grow and shrink with migrations, also if all queries are refused', async () => {
+describe.runIf(HAS_POSTGRES)('the tables that cachedDriver follows', () => {
+  it('update when migrations add or disable triggers, even while every query bypasses the cache', async () => {
     const database = await postgres.open(BLOG, { users: [] })
     const { reach, read, pass, errors } = start(database)
     await reach('posts is not followed', TITLE)
@@ -153,7 +153,7 @@ describe.runIf(HAS_POSTGRES)('the followed tables', () => {
     expect([await read(TITLE), errors.length]).toEqual(['Unseen', 1])
   })
 
-  it('include a materialized view, whose REFRESH shows after a second', async () => {
+  it('can include a materialized view, whose REFRESH is visible after about a second', async () => {
     const schema = `${BLOG} create materialized view names as select id, name from users; create unique index on names (id)`
     const database = await postgres.open(schema, { names: [] })
     const { reach, read, pass, errors } = start(database)
@@ -166,7 +166,7 @@ describe.runIf(HAS_POSTGRES)('the followed tables', () => {
     }
   })
 
-  it('are only those of the option tables, and a misspelled name is reported once', async () => {
+  it('are limited to the tables option, and a misspelled name is reported once', async () => {
     const database = await postgres.open(`${BLOG} create schema billing; create table billing."Plans" (id integer)`, {
       ...BLOG_TABLES,
       'billing.Plans': [],
@@ -180,7 +180,7 @@ describe.runIf(HAS_POSTGRES)('the followed tables', () => {
     expect(errors).toMatchObject([{ message: expect.stringContaining("'psots' does not exist") }])
   })
 
-  it('are listed again if only SELECTs outside of scopes meet a migration', async () => {
+  it('are refreshed after a migration even if all SELECTs run outside cached(), so reanalysis stops', async () => {
     const database = await postgres.open()
     const { reach, value, pass, polled } = start(database)
     await reach('hit')
@@ -199,7 +199,7 @@ describe.runIf(HAS_POSTGRES)('the followed tables', () => {
   })
 })
 
-it.runIf(HAS_POSTGRES)('ttl and maxResultSize limit what is kept', async () => {
+it.runIf(HAS_POSTGRES)('cachedDriver expires results after ttl, and skips those above maxResultSize', async () => {
   const { reach, read, outcomeOf, pass } = start(await postgres.open(), {
     options: { ttl: '1m', maxResultSize: '1kb' },
   })
@@ -209,7 +209,7 @@ it.runIf(HAS_POSTGRES)('ttl and maxResultSize limit what is kept', async () => {
   expect(await outcomeOf(() => read(NAME))).toBe('miss')
 })
 
-describe('cachedDriver refuses', () => {
+describe('cachedDriver argument validation', () => {
   const connectionString = 'postgres://app:secret@127.0.0.1/unused'
 
   it.each<[unknown, string]>([
@@ -230,18 +230,18 @@ describe('cachedDriver refuses', () => {
     [{ connectionString, ttl: 'long' }, 'ttl'],
     [{ connectionString, maxResultSize: 'large' }, 'maxResultSize'],
     [{ connectionString, maxLag: '1s' }, 'maxLag'],
-  ])('the options %j, and shows no password', (options, text) => {
+  ])('rejects the options %j without revealing the password', (options, text) => {
     const open = () => cachedDriver(pg, options as never)
     expect(open).toThrow(CacheConfigError)
     expect(open).toThrow(text)
     expect(open).not.toThrow('secret')
   })
 
-  it('anything but the module pg', () => {
+  it("rejects a first argument that isn't the pg module", () => {
     expect(() => cachedDriver(pg.Pool, { connectionString })).toThrow('must be the pg module')
   })
 
-  it('no address that is undefined, as in a build without its variable', async () => {
+  it('accepts an undefined connectionString, as in a build without the environment variable', async () => {
     await expect(cachedDriver(pg, { connectionString: undefined }).close()).resolves.toBeUndefined()
   })
 })

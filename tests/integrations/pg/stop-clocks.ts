@@ -2,8 +2,8 @@ import { onTestFinished, vi } from 'vitest'
 import { takeClock } from '#kit/faults/take-clock.js'
 
 /**
- * Stops the date and the monotonic time together, because `cachedDriver` polls when they move apart. No poll then becomes
- * due by itself, so an old value shows that the cache has answered, however busy the machine is.
+ * Freezes the wall clock and the monotonic clock together, because `cachedDriver` polls when they drift apart. No poll
+ * then becomes due automatically, so a stale value proves a cache hit, however busy the machine is.
  */
 export function stopClocks() {
   const moveMonotonic = takeClock({ isFrozen: true })

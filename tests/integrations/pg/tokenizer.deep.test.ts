@@ -51,7 +51,7 @@ class Groups {
 }
 
 describe.each(SERVERS)(`on $name, with seed ${SEED}`, ({ isInstalled, programs }) => {
-  describe.runIf(isInstalled)('mutated texts', () => {
+  describe.runIf(isInstalled)('randomly mutated SQL queries that the tokenizer accepts', () => {
     let server: PostgresServer
     let client: any
     const tagsByOid = new Map<string, string[]>()
@@ -87,7 +87,7 @@ describe.each(SERVERS)(`on $name, with seed ${SEED}`, ({ isInstalled, programs }
       return /cannot insert multiple commands/.test(failure.message)
     }
 
-    it('get one verdict if they have one shape, and so do their samples', async () => {
+    it('have the same cacheability if they normalize to the same shape, as do their analysis samples', async () => {
       const shapes = new Groups()
       const verdictsOfSamples = new Map<string, string | undefined>()
       for (const { text, shape, sample } of acceptedTexts(3000)) {
@@ -104,7 +104,7 @@ describe.each(SERVERS)(`on $name, with seed ${SEED}`, ({ isInstalled, programs }
       expect(shapes.comparisons).toBeGreaterThan(50)
     })
 
-    it.each(['on', 'off'])('are one statement with standard_conforming_strings %s', async (setting) => {
+    it.each(['on', 'off'])('are always a single statement, with standard_conforming_strings %s', async (setting) => {
       await client.query(`set standard_conforming_strings = ${setting}`)
       expect(await isSeveralStatements("select 'a\\', '; select 2 --'")).toBe(setting === 'off')
       const several: string[] = []
@@ -115,7 +115,7 @@ describe.each(SERVERS)(`on $name, with seed ${SEED}`, ({ isInstalled, programs }
       expect(candidates.length).toBeGreaterThan(50)
     })
 
-    it('get one answer if they have one digest', async () => {
+    it('return the same result from PostgreSQL if they have the same digest', async () => {
       const digests = new Groups()
       const texts = acceptedTexts(10_000)
       const counts = new Map<string, number>()

@@ -1,4 +1,4 @@
-/** No query fails or hangs because the cache, the follower or the analysis is in trouble. */
+/** A failure in the cache, the follower, or query analysis never makes a query fail or hang. */
 import { TTLCache } from '@mtaio/core'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { openCache } from '#kit/clients/open-cache.js'
@@ -13,8 +13,8 @@ import { NAME, NOT_ANALYSED, openCached, RENAME } from './cached-pool.js'
 const postgres = usePostgres()
 const TITLES = 'select title from posts order by id'
 
-describe.runIf(HAS_POSTGRES && requireRedis())('on Redis', () => {
-  it('one query waits for a paused server, and the results are still there when it is back', async () => {
+describe.runIf(HAS_POSTGRES && requireRedis())('cacheQueries on Redis', () => {
+  it('only the first query waits for a paused Redis, and cached results are hits again once it resumes', async () => {
     const redis = await startRedisServer()
     onTestFinished(() => void redis.process.kill('SIGCONT'))
     const cache = openCache([redis], { operationTimeout: '5m' })
@@ -36,7 +36,7 @@ describe.runIf(HAS_POSTGRES && requireRedis())('on Redis', () => {
     expect([await read(TITLES), await cache.get('bystander')]).toEqual(['hit', 1])
   })
 
-  it('queries are answered while the server is gone', async () => {
+  it('queries return fresh rows while Redis is down', async () => {
     const redis = await startRedisServer()
     const database = await postgres.open()
     const { warm, value } = await openCached(database, { cache: openCache([redis], { operationTimeout: '20s' }) })
@@ -46,7 +46,7 @@ describe.runIf(HAS_POSTGRES && requireRedis())('on Redis', () => {
     expect([await value(NAME), await value(NAME)]).toEqual(['Augusta', 'Augusta'])
   })
 
-  it('two processes share results, with any codec, and each sees a write after its sync()', async () => {
+  it('two processes share results with the JSON codec, and both see a write after one calls sync()', async () => {
     const [redis, database] = [await startRedisServer(), await postgres.open()]
     const open = () => openCached(database, { cache: openCache([redis], { operationTimeout: '20s', codec: 'json' }) })
     const [first, second] = [await open(), await open()]
@@ -59,8 +59,8 @@ describe.runIf(HAS_POSTGRES && requireRedis())('on Redis', () => {
   })
 })
 
-describe.runIf(HAS_POSTGRES)('a query goes to the database', () => {
-  it.each(['the follower', 'the cache'])('after %s is closed, and nothing polls any more', async (closed) => {
+describe.runIf(HAS_POSTGRES)('cacheQueries falls back to the database', () => {
+  it.each(['the follower', 'the cache'])('and stops polling after %s is closed', async (closed) => {
     const database = await postgres.open()
     const query = vi.fn(database.query)
     const { db, cache, warm, value, outcomeOf, errors } = await openCached(database, {
@@ -77,7 +77,7 @@ describe.runIf(HAS_POSTGRES)('a query goes to the database', () => {
     expect([query.mock.calls, errors]).toEqual([[], []])
   })
 
-  it('while the follower is late, and the other results are kept', async () => {
+  it('while the follower lags, and keeps unchanged results for when it recovers', async () => {
     const database = await postgres.open()
     const { db, warm, value, outcomeOf } = await openCached(database, { follower: { interval: '1m' } })
     await warm(NAME)
@@ -90,7 +90,7 @@ describe.runIf(HAS_POSTGRES)('a query goes to the database', () => {
     expect([await value(NAME), await outcomeOf(() => value(TITLES))]).toEqual(['Augusta', 'hit'])
   })
 
-  it('once the waits of earlier queries on its connection add up to the timeout', async () => {
+  it('once the cache lookups of earlier queries on the same connection have used up the timeout', async () => {
     const cache = new TTLCache()
     const { warm, connect, getStats } = await openCached(await postgres.open(), { cache, options: { timeout: '8s' } })
     const skip = takeClock({ isFrozen: true })
@@ -123,7 +123,7 @@ describe.runIf(HAS_POSTGRES)('a query goes to the database', () => {
     expect(await warm(NAME)).toBe('hit')
   })
 
-  it('while its analysis hangs, and known shapes stay hits', async () => {
+  it("while a query's analysis hangs, and already analyzed queries still hit", async () => {
     const database = await postgres.open()
     const gate = new Gate()
     const query = async (text: string, values: string[]) => {
@@ -139,7 +139,7 @@ describe.runIf(HAS_POSTGRES)('a query goes to the database', () => {
     expect(await warm(TITLES)).toBe('hit')
   })
 
-  it('if the cache refuses it or holds something else, which is reported once', async () => {
+  it('when the cache lookup rejects or returns an invalid entry, and reports that once', async () => {
     const cache = new TTLCache()
     const { warm, value, outcomeOf, errors } = await openCached(await postgres.open(), { cache })
     await warm(NAME)
@@ -168,7 +168,7 @@ describe.runIf(HAS_POSTGRES)('a query goes to the database', () => {
     await hanging
   })
 
-  it('after the database has crashed and lost a commit', async () => {
+  it('after a database crash that may have lost a commit, and keeps unrelated entries', async () => {
     const server = await startPostgres({ settings: { synchronous_commit: 'off', wal_writer_delay: '10s' } })
     const database = await openDatabase(server)
     const polls = openPool(database.url)
@@ -189,7 +189,7 @@ describe.runIf(HAS_POSTGRES)('a query goes to the database', () => {
     expect([await value(NAME), await cache.get('bystander')]).toEqual([truth, 1])
   })
 
-  it('after its address has moved to another server, until the follower has moved, too', async () => {
+  it('after the pool fails over to another server, until the follower does too', async () => {
     const database = await postgres.open()
     const successor = await startPostgres({ standbyOf: postgres.server() })
     await successor.psql('select pg_promote()')
@@ -213,7 +213,7 @@ describe.runIf(HAS_POSTGRES)('a query goes to the database', () => {
   })
 })
 
-describe.runIf(HAS_POSTGRES)('a query fails as it does in pg', () => {
+describe.runIf(HAS_POSTGRES)('a cacheQueries query rejects as it would with plain pg', () => {
   const SILENCE = { what: 'silence', direction: 'replies' } as const
 
   async function connectThroughProxy(more = {}) {
@@ -224,13 +224,13 @@ describe.runIf(HAS_POSTGRES)('a query fails as it does in pg', () => {
     return { ...cached, database, proxy, client: await cached.connect() }
   }
 
-  it('with its query_timeout, if the connection is silent while its session is asked for', async () => {
+  it('when its query_timeout expires during the session check', async () => {
     const { client, proxy } = await connectThroughProxy()
     proxy.begin(SILENCE)
     await expect(client.query({ text: NAME, query_timeout: 50 })).rejects.toThrow('Query read timeout')
   })
 
-  it("with the client's query_timeout, which also runs while it waits for its turn", async () => {
+  it("when the client's query_timeout expires while it's queued behind another query", async () => {
     const { client, database, settle } = await connectThroughProxy({ query_timeout: 3_600_000 })
     await settle(() => client.query(NAME))
     const skip = takeClock()
@@ -245,7 +245,7 @@ describe.runIf(HAS_POSTGRES)('a query fails as it does in pg', () => {
     expect([await first, await second]).toEqual(['57014', 'Query read timeout'])
   })
 
-  it('with the code of the server, if that ends the connection while its session is asked for', async () => {
+  it("with the server's error code when the connection is terminated during the session check", async () => {
     const { client, database } = await connectThroughProxy()
     const superuser = openPool(`${postgres.server().url(database.name)}?options=-c%20allow_system_table_mods%3Don`, 1)
     // The session's query reads this view, so it waits for the lock of this statement.

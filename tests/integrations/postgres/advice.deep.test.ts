@@ -1,4 +1,4 @@
-/** What the manual advises for production: the catch around `sync()`, and the alert on the lag. */
+/** The manual's production advice: catching `sync()` errors, and alerting on lag. */
 import { readFileSync } from 'node:fs'
 import { DistributedCache } from '@mtaio/distributed'
 import { CacheConnectionError } from '@mtaio/exceptions'
@@ -13,7 +13,7 @@ import { eventually, HAS_POSTGRES, readName, usePostgres } from './database.js'
 const postgres = usePostgres()
 const read = (page: string) => readFileSync(new URL(`../../../docs/${page}`, import.meta.url), 'utf8')
 
-/** Runs the snippet of a page that has this text. `names` stands for its imports, too. */
+/** Runs the page's snippet that contains `text`. `names` also replaces its imports. */
 async function runSnippet(page: string, text: string, names: Record<string, unknown>): Promise<void> {
   const snippet = snippetsOf(page, read(page)).find(({ code }) => code.includes(text))!
   const { code } = await transform(snippet.code.replace(/^import .*/gm, ''), { loader: 'ts' })
@@ -24,7 +24,7 @@ describe.runIf(HAS_POSTGRES && requireRedis())('a write with sync() while Redis 
   it.each([
     ['without a near cache', false],
     ['with a near cache that serves through outages', { serveStaleOnOutage: '10m' }],
-  ] as const)('succeeds, and is seen after maxLag and after the outage, %s', async (_name, nearCache) => {
+  ] as const)('succeeds, and reads are fresh once maxLag passes and after recovery, %s', async (_name, nearCache) => {
     const database = await postgres.open()
     const proxy = await FaultProxy.open((await startRedisServer()).port)
     onTestFinished(() => proxy.close())
@@ -52,8 +52,8 @@ describe.runIf(HAS_POSTGRES && requireRedis())('a write with sync() while Redis 
   })
 })
 
-describe.runIf(HAS_POSTGRES)('the alert on the lag', () => {
-  it('has its metric, which passes maxLag while polls fail and falls when they succeed', async () => {
+describe.runIf(HAS_POSTGRES)('the documented follower lag alert', () => {
+  it('uses a metric that exceeds maxLag while polls are blocked, and drops once they resume', async () => {
     const database = await postgres.open()
     const { db: follower } = await database.follow({ maxLag: '500ms' })
     await runSnippet('monitoring.md', 'getStats().lag', { follower, Gauge })

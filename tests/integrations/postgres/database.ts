@@ -1,4 +1,4 @@
-/** A database for each test, owned by a role that is no superuser, and ways to see what a follower invalidates. */
+/** Creates a database for each test, owned by a non-superuser role, with helpers that show what a follower invalidates. */
 import { readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { type Cache, TTLCache } from '@mtaio/core'
@@ -62,7 +62,10 @@ export async function openDatabase(server: PostgresServer, schema = BLOG, tables
     value: async (text: string, values?: unknown[]): Promise<any> =>
       Object.values((await query(text, values)).rows[0] ?? {})[0],
     asSuperuser: (sql: string) => server.psql(sql, name),
-    /** Opens a transaction on a connection of its own, and runs `sql` in it. Returns what runs more. */
+    /**
+     * Opens a transaction on a separate connection and runs `sql` in it. Returns a function that runs more statements in
+     * it.
+     */
     async begin(sql: string): Promise<(more: string) => Promise<unknown>> {
       const own = openPool(url, 1)
       await own.query(`begin; ${sql}`)
@@ -112,7 +115,7 @@ export async function probe({ cache, db }: Following, tagsByName: Record<string,
   }
 }
 
-/** Probes the readers of `BLOG`, and a session that has nothing to do with it. */
+/** Probes the entries that depend on `BLOG`, and an unrelated session. */
 export function probeBlog(following: Following) {
   const { rows, table } = following.db
   return probe(following, {
@@ -135,7 +138,7 @@ export function readName({ cache, db }: Following, database: Pick<Database, 'val
   return cache.getOrSet('name', load, { tags: db.rows('users', { id: 1 }), ...options })
 }
 
-/** As `expect.poll`, with time for a busy machine. */
+/** Like `expect.poll`, with a timeout that's long enough for a busy machine. */
 export function eventually<T>(read: () => T): ReturnType<typeof expect.poll<T>> {
   return expect.poll(read, { timeout: 60_000, interval: 20 })
 }

@@ -1,4 +1,4 @@
-/** What stands between a follower and its database: poolers, standbys, cut connections, and a process that is frozen or ends. */
+/** Followers with poolers, standbys, broken connections, and processes that freeze or exit. */
 import { execFile } from 'node:child_process'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -47,7 +47,7 @@ async function throughProxy(database: Database, server: PostgresServer) {
 }
 
 describe.runIf(HAS_POSTGRES && requirePgBouncer())('through PgBouncer in transaction mode', () => {
-  it.each(['pg', 'postgres'] as const)('%s hears of each commit', async (driver) => {
+  it.each(['pg', 'postgres'] as const)('a follower that uses the %s driver sees every commit', async (driver) => {
     const database = await postgres.open()
     const bouncer = await startPgBouncer(postgres.server(), ['app'])
     const query = DRIVERS[driver](bouncer.url(database.name, 'app'))
@@ -60,7 +60,7 @@ describe.runIf(HAS_POSTGRES && requirePgBouncer())('through PgBouncer in transac
   })
 })
 
-describe.runIf(HAS_POSTGRES)('a standby', () => {
+describe.runIf(HAS_POSTGRES)('a follower of a PostgreSQL standby', () => {
   async function openPair() {
     const primary = await startPostgres()
     const database = await openDatabase(primary)
@@ -73,7 +73,7 @@ describe.runIf(HAS_POSTGRES)('a standby', () => {
     return { primary, database, standby, replayed }
   }
 
-  it('is followed through commits out of order, and through its promotion', async () => {
+  it('sees out-of-order commits, and keeps invalidating after the standby is promoted', async () => {
     const { primary, database, standby, replayed } = await openPair()
     const query = DRIVERS.pg(standby.url(database.name, 'app'))
     const following = await database.follow({ ...BY_SYNC, query })
@@ -93,7 +93,7 @@ describe.runIf(HAS_POSTGRES)('a standby', () => {
     expect([await gone(), following.errors]).toEqual([['user 2'], []])
   })
 
-  it('counts each change once while a transaction is open in another database', async () => {
+  it('invalidates each change only once while a transaction is open in another database', async () => {
     const { primary, database, standby, replayed } = await openPair()
     const elsewhere = await openDatabase(primary, 'select', {})
     await elsewhere.begin('select pg_current_xact_id()')
@@ -109,7 +109,7 @@ describe.runIf(HAS_POSTGRES)('a standby', () => {
     expect([await gone(), await gone()]).toEqual([['user 1'], []])
   })
 
-  it('behind the same address as its primary is reported once', async () => {
+  it('reports INVALID_CONFIG once when its polls alternate between the standby and the primary', async () => {
     const { database, standby } = await openPair()
     const servers = [database.query, DRIVERS.pg(standby.url(database.name, 'app'))]
     let server = servers[0]!
@@ -125,7 +125,7 @@ describe.runIf(HAS_POSTGRES)('a standby', () => {
     expect(errors).toMatchObject([{ code: 'INVALID_CONFIG', message: expect.stringContaining('several PostgreSQL') }])
   })
 
-  it('that takes over without the last commits leaves nothing of them in the cache', async () => {
+  it('invalidates rows from commits that were lost in a failover to the standby', async () => {
     const { primary, database, standby } = await openPair()
     const { proxy, query } = await throughProxy(database, primary)
     const following = await database.follow({ ...BY_SYNC, query })
@@ -143,8 +143,8 @@ describe.runIf(HAS_POSTGRES)('a standby', () => {
   })
 })
 
-describe.runIf(HAS_POSTGRES)('after the crash of a server process', () => {
-  it('the follower resets, because recovery reuses the ids of transactions that were rolled back', async () => {
+describe.runIf(HAS_POSTGRES)('after a PostgreSQL backend crashes', () => {
+  it('the follower resets and serves fresh rows, because recovery can reuse transaction IDs', async () => {
     const server = await startPostgres({ settings: { wal_writer_delay: '10s', autovacuum: 'off' } })
     const database = await openDatabase(server)
     const following = await database.follow()
@@ -171,7 +171,7 @@ describe.runIf(HAS_POSTGRES)('while the database cannot be polled', () => {
   const QUICK = { interval: '50ms', maxLag: '1s' }
   const FAULTS = [{ what: 'cut' }, { what: 'silence', direction: 'both' }] as const
 
-  it.each(FAULTS)('after $what, followed entries are stale values until it is back', async (fault) => {
+  it.each(FAULTS)('followed entries are served only through staleIfError until a network $what ends', async (fault) => {
     const database = await postgres.open()
     const { proxy, query } = await throughProxy(database, postgres.server())
     const following = await database.follow({ ...QUICK, query })
@@ -197,7 +197,7 @@ describe.runIf(HAS_POSTGRES)('while the database cannot be polled', () => {
     await eventually(() => readName(following, database).then(() => cache.get('name'))).toBe('Alan')
   })
 
-  it('a short interruption loses no change and no place', async () => {
+  it('sync() rejects, and after recovery invalidates only the rows that changed', async () => {
     const database = await postgres.open()
     const { proxy, query } = await throughProxy(database, postgres.server())
     const following = await database.follow({ ...BY_SYNC, query })
@@ -209,7 +209,7 @@ describe.runIf(HAS_POSTGRES)('while the database cannot be polled', () => {
     expect(await gone()).toEqual(['user 2'])
   })
 
-  it('nothing is stored on the word of a follower of another database with the same tables', async () => {
+  it("a healthy follower of another database with the same tables doesn't make loaded rows readable", async () => {
     const [database, other] = [await postgres.open(), await postgres.open()]
     const { proxy, query } = await throughProxy(database, postgres.server())
     const following = await database.follow({ ...QUICK, query })
@@ -220,7 +220,7 @@ describe.runIf(HAS_POSTGRES)('while the database cannot be polled', () => {
     expect(await following.cache.has('name')).toBe(false)
   })
 
-  it('a process that was frozen serves no followed entry, even before its timers have run', async () => {
+  it('a process that was frozen past maxLag serves no followed entry, even before its timers run', async () => {
     const database = await postgres.open()
     const following = await database.follow(QUICK)
     await eventually(() => readName(following, database).then(() => following.cache.get('name'))).toBe('Ada')
@@ -228,7 +228,7 @@ describe.runIf(HAS_POSTGRES)('while the database cannot be polled', () => {
     expect(await readName(following, { value: async () => 'loaded again' })).toBe('loaded again')
   })
 
-  it('a schema that was dropped is reported with the SQL that brings it back', async () => {
+  it('a dropped mtaio schema is reported with SQL that restores caching', async () => {
     const database = await postgres.open()
     const following = await database.follow(QUICK)
     await database.query('drop schema mtaio cascade')
@@ -239,8 +239,8 @@ describe.runIf(HAS_POSTGRES)('while the database cannot be polled', () => {
   })
 })
 
-describe.runIf(HAS_POSTGRES)('a follower', () => {
-  it('that is closed leaves no followed entry in a local cache, and refuses its calls', async () => {
+describe.runIf(HAS_POSTGRES)('a PostgreSQL follower', () => {
+  it('removes followed entries from a local cache on close(), and then throws CacheClosedError', async () => {
     const database = await postgres.open()
     const following = await database.follow()
     const { cache, db } = following
@@ -253,7 +253,7 @@ describe.runIf(HAS_POSTGRES)('a follower', () => {
     await expect(db.sync()).rejects.toThrow(CacheClosedError)
   })
 
-  it('loses its place in a database that was made anew from a template', async () => {
+  it('invalidates all followed entries when the database is recreated from a template', async () => {
     const server = postgres.server()
     const { name } = await postgres.open()
     const disconnect = `select pg_terminate_backend(pid, 60000) from pg_stat_activity where datname = '${name}';`
@@ -270,14 +270,14 @@ describe.runIf(HAS_POSTGRES)('a follower', () => {
     expect(await gone()).toEqual(ALL_FOLLOWED)
   })
 
-  it('ends with its cache', async () => {
+  it('closes without an error when its cache closes', async () => {
     const { cache, db, errors } = await (await postgres.open()).follow({})
     await cache.close()
     await eventually(() => db.sync().catch((error) => error)).toBeInstanceOf(CacheClosedError)
     expect(errors).toEqual([])
   })
 
-  it('keeps no process alive, and lets a script finish its sync()', async () => {
+  it("doesn't keep the process alive, but lets a pending sync() finish", async () => {
     const { url } = await postgres.open()
     const contents = `
       import { TTLCache } from '@mtaio/core'

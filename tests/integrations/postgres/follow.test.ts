@@ -1,4 +1,4 @@
-/** Following PostgreSQL from end to end, in short. The deep tests beside this one have the rest. */
+/** Short end-to-end tests of `followPostgres`. The deep tests in this folder cover the rest. */
 import { TTLCache } from '@mtaio/core'
 import { describe, expect, it } from 'vitest'
 import { BY_SYNC, eventually, HAS_POSTGRES, readName, usePostgres } from './database.js'
@@ -6,7 +6,7 @@ import { BY_SYNC, eventually, HAS_POSTGRES, readName, usePostgres } from './data
 describe.runIf(HAS_POSTGRES)('a cache that follows PostgreSQL', () => {
   const postgres = usePostgres()
 
-  it('keeps a page until the row of its part changes, and shows the change after sync()', async () => {
+  it("keeps a parent entry until its child entry's row changes, and reloads it after sync()", async () => {
     const database = await postgres.open()
     const following = await database.follow(BY_SYNC, new TTLCache({ inheritTags: true }))
     const { cache, db } = following
@@ -23,7 +23,7 @@ describe.runIf(HAS_POSTGRES)('a cache that follows PostgreSQL', () => {
     expect(await page()).toBe('<h1>Lovelace</h1>')
   })
 
-  it('learns of a change by polling', async () => {
+  it('picks up a changed row through background polling, without sync()', async () => {
     const database = await postgres.open()
     const following = await database.follow({})
     expect(await readName(following, database)).toBe('Ada')

@@ -1,4 +1,7 @@
-/** What a late poll costs: the cache recovers under constant traffic, and other processes and tables keep their entries. */
+/**
+ * The effects of follower lag: the cache recovers under constant traffic, and other processes and tables keep their
+ * entries.
+ */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { aroundTransaction, type Cache, TTLCache } from '@mtaio/core'
 import { postgresSetup } from '@mtaio/core/postgres'
@@ -57,7 +60,7 @@ async function followWithPause(database: Database, cache: Cache, options = {}) {
 const lagReported = ({ errors }: Following) =>
   eventually(() => errors.map(({ code }) => code)).toContain('POSTGRES_LAG')
 
-describe.runIf(CAN_RUN).each(['memory', 'Redis'])('a pool of 10 that serves loads and polls, with %s', (kind) => {
+describe.runIf(CAN_RUN).each(['memory', 'Redis'])('when loads and polls share an overloaded pool, with %s', (kind) => {
   const KEYS = 1000
 
   /** 500 requests per second, for rows of which the pool can load 200 per second. */
@@ -94,13 +97,13 @@ describe.runIf(CAN_RUN).each(['memory', 'Redis'])('a pool of 10 that serves load
     return { pool, cache, db, errors, startTraffic, allHits }
   }
 
-  it('recovers from a cold start', async () => {
+  it('every request eventually hits after a cold start', async () => {
     const { startTraffic, allHits } = await openShop()
     startTraffic()
     await allHits()
   }, 90_000)
 
-  it('recovers from slow queries', async () => {
+  it('every request eventually hits after slow queries exhaust the pool and cause POSTGRES_LAG', async () => {
     const { pool, cache, db, errors, startTraffic, allHits } = await openShop()
     const ids = Array.from({ length: KEYS }, (_, index) => index + 1)
     await cache.setMany(ids.map((id) => [`item:${id}`, id, { tags: db.rows('items', { id }) }]))
@@ -111,8 +114,8 @@ describe.runIf(CAN_RUN).each(['memory', 'Redis'])('a pool of 10 that serves load
   }, 90_000)
 })
 
-describe.runIf(CAN_RUN).each(KINDS)('while the poll hangs, %s', (kind) => {
-  it('serves no followed result of withCache', async () => {
+describe.runIf(CAN_RUN).each(KINDS)('when a poll hangs past maxLag, with %s', (kind) => {
+  it('withCache reloads instead of returning a result that depends on a followed row', async () => {
     const database = await postgres.open()
     const following = await followWithPause(database, await openCache(kind))
     const tags = () => following.db.rows('users', { id: 1 })
@@ -125,7 +128,7 @@ describe.runIf(CAN_RUN).each(KINDS)('while the poll hangs, %s', (kind) => {
     expect(await name()).toBe('Augusta')
   })
 
-  it('serves no followed entry, and afterwards all that have not changed', async () => {
+  it('followed entries are misses, and the unchanged ones are hits again after recovery', async () => {
     const database = await postgres.open()
     const following = await followWithPause(database, await openCache(kind))
     const { cache, db } = following
@@ -148,7 +151,7 @@ describe.runIf(CAN_RUN).each(KINDS)('while the poll hangs, %s', (kind) => {
     expect(await gone()).toEqual(['user 1', 'posts of 1', 'posts of 2', 'all posts'])
   })
 
-  it('serves the loads that still wait from the cache once it has caught up', async () => {
+  it('queued loads are served from the cache once the follower catches up', async () => {
     const database = await postgres.open()
     const following = await followWithPause(database, await openCache(kind))
     const { cache, db } = following
@@ -172,7 +175,7 @@ describe.runIf(CAN_RUN).each(KINDS)('while the poll hangs, %s', (kind) => {
     expect(await cache.get('user:298')).toBe('cached')
   })
 
-  it('lets pages wait for their parts, keeps batches whole, and holds no transaction up', async () => {
+  it('loads are throttled without deadlocking nested loads, splitting batches, or delaying transactions', async () => {
     const database = await postgres.open()
     const following = await followWithPause(database, await openCache(kind))
     const { cache, db } = following
@@ -205,8 +208,8 @@ describe.runIf(CAN_RUN).each(KINDS)('while the poll hangs, %s', (kind) => {
   })
 })
 
-describe.runIf(CAN_RUN)('loads of two namespaces that wait with one load function', () => {
-  it('never get the entry of the other namespace', async () => {
+describe.runIf(CAN_RUN)('loads in two namespaces that are queued during follower lag', () => {
+  it("each return their own namespace's entry, even with the same key and loader", async () => {
     const database = await postgres.open()
     const root = new TTLCache()
     const tenants = await Promise.all(['a', 'b'].map((name) => followWithPause(database, root.namespace(name))))
@@ -231,7 +234,7 @@ describe.runIf(CAN_RUN)('loads of two namespaces that wait with one load functio
 })
 
 describe.runIf(CAN_RUN)('a follower that is closed while its poll hangs', () => {
-  it('does not let the stale entries be served again', async () => {
+  it('keeps followed entries unreadable during and after close()', async () => {
     const database = await postgres.open()
     const following = await followWithPause(database, new TTLCache())
     await readName(following, database)
@@ -245,8 +248,8 @@ describe.runIf(CAN_RUN)('a follower that is closed while its poll hangs', () => 
   })
 })
 
-describe.runIf(CAN_RUN)('of the processes that share a cache', () => {
-  it('one whose poll hangs costs nobody an entry, and stays current through the other', async () => {
+describe.runIf(CAN_RUN)('when processes that follow PostgreSQL share a cache', () => {
+  it("a process whose poll hangs stays current through another's polls, and no unchanged entry is lost", async () => {
     const database = await postgres.open()
     const [one, two] = await caches.open('Redis')
     const hanging = await followWithPause(database, one)
@@ -265,7 +268,7 @@ describe.runIf(CAN_RUN)('of the processes that share a cache', () => {
     await sync.catch(() => undefined)
   })
 
-  it('one that does not follow is not served old rows for good', async () => {
+  it('an entry loaded during follower lag soon expires, even for a process without a follower', async () => {
     const database = await postgres.open()
     const [one, reader] = await caches.open('Redis')
     const following = await followWithPause(database, one, { interval: '50ms', maxLag: '200ms' })
@@ -276,7 +279,7 @@ describe.runIf(CAN_RUN)('of the processes that share a cache', () => {
     await eventually(() => reader.get('name')).toBeUndefined()
   })
 
-  it('one that follows one more table starts only that table anew', async () => {
+  it('a follower that adds a table fully invalidates only that table', async () => {
     const database = await postgres.open(BLOG, { users: ['id'] })
     const [one, two] = await caches.open('Redis')
     const earlier = await database.follow(BY_SYNC, one)

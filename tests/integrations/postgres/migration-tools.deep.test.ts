@@ -22,7 +22,7 @@ import {
 const postgres = usePostgres()
 const frameworks = fileURLToPath(new URL('../frameworks', import.meta.url))
 
-/** What the tools take for placeholders and separators. */
+/** Text that the tools treat as placeholders and separators. */
 const ODD = 'paid? :id $1 $$ {id} --> statement-breakpoint'
 const SCHEMA = `${BLOG} create table "${ODD}" ("${ODD}" integer, day date, hash bytea); ${SCHEMA_1}`
 const TABLES = { ...BLOG_TABLES, [ODD]: [ODD, 'day', 'hash'] }
@@ -99,11 +99,11 @@ function functionsOf({ value }: Database): Promise<string[]> {
     where pronamespace = 'mtaio'::regnamespace order by proname)`)
 }
 
-it('the SQL has nothing that a tool or a template literal replaces', () => {
+it('the setup SQL contains nothing that migration tools or template literals would substitute', () => {
   expect(SQL.match(/\?|`|\$\{|\\(?!u00)|--> /g)).toBeNull()
 })
 
-describe.runIf(HAS_POSTGRES)('the SQL', () => {
+describe.runIf(HAS_POSTGRES)('the setup SQL', () => {
   it.each(Object.keys(TOOLS))('runs unchanged through %s', async (tool) => {
     const [database, direct] = [await postgres.open(SCHEMA, {}), await postgres.open(SCHEMA, TABLES)]
     await TOOLS[tool]!(database)

@@ -1,4 +1,7 @@
-/** What a DBA asks of the triggers: whose code they run, how much work they do, and what dumps, restores and replication do to them. */
+/**
+ * Operational concerns of the triggers: whose code they run, how much work they do, and how dumps, restores, and
+ * replication affect them.
+ */
 import { postgresSetup } from '@mtaio/core/postgres'
 import { describe, expect, it } from 'vitest'
 import { findPostgresMajor, requirePostgresMajor, startPostgres } from '#kit/servers/postgres-server.js'
@@ -29,13 +32,13 @@ async function expectExact(database: Database) {
   expect([await gone(), await gone(), following.errors]).toEqual([['user 2'], [], []])
 }
 
-describe.runIf(HAS_POSTGRES)('the triggers of a superuser', () => {
+describe.runIf(HAS_POSTGRES)('triggers installed by a superuser', () => {
   it.each([
     ['numeric', 'numeric'],
     ['date', 'json'],
     ['bytea', 'bytea'],
     ['text', 'text'],
-  ])("run no cast of the table's owner after a change from %s", async (type, castTo) => {
+  ])("never run the table owner's custom cast after a key column's type changes from %s", async (type, castTo) => {
     const database = await postgres.open(`create table things (key ${type}); create table calls (role text)`, {})
     await database.asSuperuser(postgresSetup({ things: ['key'] }))
     await database.query(`create type own as enum ('a');
@@ -49,7 +52,7 @@ describe.runIf(HAS_POSTGRES)('the triggers of a superuser', () => {
   })
 })
 
-describe.runIf(HAS_POSTGRES)('a write that prunes', () => {
+describe.runIf(HAS_POSTGRES)('change log pruning during writes', () => {
   const ROWS = 300_000
   const FILL = `insert into mtaio.changes (relation, keys) select 'public.posts', array['id=' || n] from generate_series(1, ${ROWS}) n`
 
@@ -70,7 +73,7 @@ describe.runIf(HAS_POSTGRES)('a write that prunes', () => {
     return (read - 3 * 3000) / (3000 / 256)
   }
 
-  it('passes over no more than a few pages while pg_dump keeps deleted rows visible', async () => {
+  it('reads fewer than 600 pages per prune while an old snapshot keeps deleted rows visible', async () => {
     const database = await postgres.open()
     await database.query(FILL)
     await database.begin('set transaction isolation level repeatable read; select 1')
@@ -78,13 +81,13 @@ describe.runIf(HAS_POSTGRES)('a write that prunes', () => {
     expect(await pagesPerPrune(database)).toBeLessThan(600)
   })
 
-  it('passes over no more than a few pages while an import is open', async () => {
+  it('reads fewer than 600 pages per prune while a large import is uncommitted', async () => {
     const database = await postgres.open()
     await database.begin(FILL)
     expect(await pagesPerPrune(database)).toBeLessThan(600)
   })
 
-  it('keeps up with the writers without a follower', async () => {
+  it('keeps the log bounded when no follower is running', async () => {
     const { query, value } = await postgres.open()
     const write =
       "do $$ begin for n in 1..5000 loop update users set name = 'w' where id = 3; delete from posts where id = n + 100; insert into posts values (n + 100, 1); end loop; end $$"
@@ -97,8 +100,8 @@ describe.runIf(HAS_POSTGRES)('a write that prunes', () => {
   })
 })
 
-describe.runIf(HAS_POSTGRES)('the catalog', () => {
-  it('is described again only when it has changed', async () => {
+describe.runIf(HAS_POSTGRES)("the follower's catalog check", () => {
+  it("fetches table definitions again only when a followed table's schema has changed", async () => {
     const database = await postgres.open()
     const sent: string[] = []
     const query = (text: string, values: string[]) => {
@@ -119,7 +122,7 @@ describe.runIf(HAS_POSTGRES)('the catalog', () => {
   })
 })
 
-describe.runIf(HAS_POSTGRES)('following goes on', () => {
+describe.runIf(HAS_POSTGRES)('row-level invalidation keeps working', () => {
   it('after triggers were disabled and enabled again', async () => {
     const database = await postgres.open()
     const gone = await probeBlog(await database.follow())
@@ -136,13 +139,13 @@ describe.runIf(HAS_POSTGRES)('following goes on', () => {
     ).toBe('A')
   })
 
-  it('in a database from pg_dump --schema-only', async () => {
+  it('in a database restored from pg_dump --schema-only', async () => {
     const [source, copy] = [await postgres.open(), await postgres.open('select', {})]
     await copy.asSuperuser(await postgres.server().dump(source.name, '--schema-only'))
     await expectExact(copy)
   })
 
-  it('in a database from a dump of the schemas public and mtaio', async () => {
+  it('in a database restored from a dump of the public and mtaio schemas', async () => {
     const [source, copy] = [await postgres.open(), await postgres.open('drop schema public', {})]
     await copy.asSuperuser(await postgres.server().dump(source.name, '-n', 'public', '-n', 'mtaio'))
     await expectExact(copy)
@@ -203,14 +206,14 @@ describe.runIf(HAS_POSTGRES)('with logical replication', () => {
     await eventually(() => subscriber.value('select count(*)::integer from notes')).toBe(PRUNED_ROWS + 1)
   }
 
-  it('a publication without mtaio needs nothing on the subscriber', async () => {
+  it('a publication that excludes the mtaio schema needs no setup on the subscriber', async () => {
     const { source, subscriber, warnings } = await replicate('table notes')
     await writeAndPrune(source, subscriber)
     expect([warnings, await subscriber.value("select to_regnamespace('mtaio')")]).toEqual([[], null])
   })
 
   it.runIf(requirePostgresMajor(18))(
-    'a publication for all tables gets a warning, and a subscriber after version 15 finds pruned rows by the index',
+    'setup warns about FOR ALL TABLES, and a PostgreSQL 18 subscriber applies pruning with index scans',
     async () => {
       const { source, subscriber, warnings } = await replicate('all tables', findPostgresMajor(18))
       const hint = expect.stringMatching(/^Publish a list .* without mtaio.*PostgreSQL 16 or later.*on each subscriber/)

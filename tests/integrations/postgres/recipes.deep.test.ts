@@ -37,7 +37,7 @@ const pages = ['docs/postgres-reference.md', 'examples/followers/README.md']
 
 /** An ORM, connected. */
 interface Opened {
-  /** The names that its recipe takes for granted. */
+  /** The variables that its recipe assumes are in scope. */
   readonly names: Record<string, unknown>
   /** Runs SQL, as a migration does. */
   migrate(sql: string): Promise<unknown>
@@ -148,7 +148,7 @@ function runGuide(url: string, findPosts: (id: number) => Promise<unknown>) {
   return runRecipe(blockWith('postgres.md', 'followPostgres('), names, 'postsOf')
 }
 
-it.runIf(HAS_POSTGRES)("the guide's cache survives broken connections and has a memory limit", async () => {
+it.runIf(HAS_POSTGRES)('the docs/postgres.md example survives broken connections and limits its memory', async () => {
   const uncaught = watchUncaughtErrors()
   const schema = `${BLOG} create schema billing; create table billing.plans ()`
   const database = await postgres.open(schema, { ...BLOG_TABLES, 'billing.plans': [] })
@@ -162,8 +162,8 @@ it.runIf(HAS_POSTGRES)("the guide's cache survives broken connections and has a 
   await expectMemoryLimit(cache)
 })
 
-describe.runIf(HAS_POSTGRES).each(KINDS)('over %s', (kind) => {
-  it('keeps two databases and the sessions separate with a namespace for each', async () => {
+describe.runIf(HAS_POSTGRES).each(KINDS)('the followPostgres recipes over %s', (kind) => {
+  it("separate namespaces keep two databases' entries and the sessions independent", async () => {
     const [shared] = await caches.open(kind)
     const sessions = shared.namespace('sessions', { originals: true })
     await sessions.set('ada', 'logged in')
@@ -208,7 +208,7 @@ describe.runIf(HAS_POSTGRES).each(KINDS)('over %s', (kind) => {
     const name = async () => [await findUser(1)].flat()[0].name
 
     expect([await name(), await name(), cache.getStats().loads]).toEqual(['Ada', 'Ada', 1])
-    // This read between the write and its commit is what hooks of an ORM get wrong.
+    // ORM hooks mishandle a read like this one, between the write and its commit.
     await orm.rename('Augusta', () => follower.sync().then(name))
     await follower.sync()
     expect(await name()).toBe('Augusta')
@@ -245,7 +245,7 @@ it.runIf(HAS_POSTGRES).each(Object.keys(ORMS))(
 )
 
 describe.runIf(HAS_POSTGRES && KINDS.includes('Redis'))('a Prisma row with a Decimal', () => {
-  it('is cached on Redis with the classes of the recipe, and not without them', async () => {
+  it("is cached on Redis only with the recipe's classes option", async () => {
     const price = '12345678901234567890.123456789'
     const database = await postgres.open(`create table "Product" as select 1 as id, ${price} as price`, {})
     const { prisma } = (await ORMS.Prisma!(database.url)).names as any
@@ -268,8 +268,8 @@ describe.runIf(HAS_POSTGRES && KINDS.includes('Redis'))('a Prisma row with a Dec
   })
 })
 
-describe.runIf(HAS_POSTGRES)('with a replica that is behind', () => {
-  it('Drizzle and TypeORM show a change after sync()', async () => {
+describe.runIf(HAS_POSTGRES)('with a lagging read replica', () => {
+  it('the Drizzle and TypeORM replica recipes return the changed row after sync()', async () => {
     const tables = { users: ['id'] }
     const primary = await startPostgres()
     const database = await openDatabase(primary, "create table users as select 1 as id, 'Ada' as name", tables)
@@ -309,7 +309,7 @@ describe.runIf(HAS_POSTGRES)('with a replica that is behind', () => {
 
 /** The recipes run side by side, because the test mostly waits for their connections to end. */
 it.runIf(HAS_POSTGRES)(
-  'each recipe follows the address to a promoted standby, while the former primary stays up',
+  "each recipe's follower switches to a promoted standby, even if the old primary stays up",
   async () => {
     const primary = await startPostgres()
     const schema = `${BLOG} create schema billing; create table billing.plans (); create table "User" as table users;

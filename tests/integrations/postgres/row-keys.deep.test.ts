@@ -1,4 +1,4 @@
-/** Readers and triggers arrive at one key for values that PostgreSQL takes for equal, or the reader is refused. */
+/** `rows()` and the triggers produce the same row key for values that PostgreSQL treats as equal, or `rows()` throws. */
 import { CacheConfigError, CacheKeyError } from '@mtaio/core'
 import { type ColumnValue, postgresSetup } from '@mtaio/core/postgres'
 import fc from 'fast-check'
@@ -10,7 +10,7 @@ const postgres = usePostgres()
 const UUID = 'a0eebc99-9c0b-4ef8-bb6d-6bb9bd380a11'
 const TYPES = "create extension citext; create type mood as enum ('GLAD', 'sad'); create domain code as bigint;"
 
-/** A column's type, what is written, the spellings of readers, and a value that differs. */
+/** A column's type, the value written, equal values that a reader might pass, and a value that differs. */
 const CASES: [type: string, written: unknown, equal: ColumnValue[], other: ColumnValue][] = [
   ['smallint', 0, [0, -0, '-0', '000'], 1],
   ['integer', 7, [7, '7', 7n, '007', ' +7 '], 70],
@@ -34,7 +34,7 @@ const CASES: [type: string, written: unknown, equal: ColumnValue[], other: Colum
   ['bytea', Buffer.from([0, 255]), [Buffer.from([0, 255])], new Uint8Array([255])],
 ]
 
-describe.runIf(HAS_POSTGRES)('keys', () => {
+describe.runIf(HAS_POSTGRES)('PostgreSQL row keys', () => {
   it("are the same for equal values of each type, whatever the writer's settings", async () => {
     const schema = TYPES + CASES.map(([type], index) => `create table t${index} (key ${type});`).join('')
     const database = await postgres.open(schema, Object.fromEntries(CASES.map((_, index) => [`t${index}`, ['key']])))
@@ -51,7 +51,7 @@ describe.runIf(HAS_POSTGRES)('keys', () => {
     }
   })
 
-  it('are the same for any text and any decimal', async () => {
+  it('match between rows() and the triggers for random strings and decimals', async () => {
     const schema = 'create extension citext; create table things (a text, b citext, c char(300), d numeric)'
     const database = await postgres.open(schema, { things: ['a', 'b', 'c', 'd'] })
     const { db } = await database.follow()
@@ -68,7 +68,7 @@ describe.runIf(HAS_POSTGRES)('keys', () => {
     )
   })
 
-  it('are made for each value of a list, and give way to the table beyond 500', async () => {
+  it('are created for each value in a list, and fall back to the table tag above 500 values', async () => {
     const { rows, table } = (await (await postgres.open()).follow()).db
     const ids = (length: number) => Array.from({ length }, (_, id) => id)
     expect(rows('users', { id: [1, '1', 2] })).toEqual(['pg:users:id=1', 'pg:users:id=2', 'pg:users:*'])
@@ -76,7 +76,7 @@ describe.runIf(HAS_POSTGRES)('keys', () => {
     expect(rows('users', { id: ids(501) })).toEqual(table('users'))
   })
 
-  it("give way to the table for a value that an enum lacks, such as an ORM's name for it", async () => {
+  it("fall back to the table tag for a value that isn't one of the enum's labels", async () => {
     const schema = `${TYPES} create domain temper as mood; create table people (mood mood, temper temper)`
     const database = await postgres.open(schema, { people: ['mood', 'temper'] })
     const { rows, table, sync } = (await database.follow()).db
@@ -89,7 +89,7 @@ describe.runIf(HAS_POSTGRES)('keys', () => {
     expect(rows('people', { mood: 'SAD' })).toContain('pg:people:mood=SAD')
   })
 
-  it('are refused for what is not followed, and for values without a certain spelling', async () => {
+  it("can't be created for an unfollowed table or column, or from an invalid or ambiguous value", async () => {
     const { rows, table } = (await (await postgres.open()).follow()).db
     expect(() => table('comments')).toThrow(CacheConfigError)
     expect(() => rows('constructor', { id: 1 })).toThrow("the table 'constructor' is not followed")
@@ -112,7 +112,7 @@ describe.runIf(HAS_POSTGRES)('keys', () => {
     }
   })
 
-  it('are refused for columns whose equal values cannot be spelled alike', async () => {
+  it("aren't supported for timestamp, real, and jsonb columns", async () => {
     const database = await postgres.open('create table things (at timestamp, size real, data jsonb)', { things: [] })
     for (const column of ['at', 'size', 'data']) {
       const tables = { things: [column] }

@@ -1,4 +1,4 @@
-/** The SQL for migrations, what it needs and leaves behind, and what a follower says of a database that lacks it. */
+/** The setup SQL, what it requires and leaves behind, and what a follower reports when a database lacks it. */
 import { CacheConfigError, TTLCache } from '@mtaio/core'
 import { followPostgres, PostgresSetupError, postgresSetup } from '@mtaio/core/postgres'
 import { describe, expect, it } from 'vitest'
@@ -21,8 +21,8 @@ import {
 const postgres = usePostgres()
 const command = useCommand()
 
-describe.runIf(HAS_POSTGRES)('the SQL', () => {
-  it('changes nothing when it runs again, also twice at once', async () => {
+describe.runIf(HAS_POSTGRES)('the setup SQL', () => {
+  it('can run concurrently, and invalidates nothing when it runs again', async () => {
     const database = await postgres.open(BLOG, {})
     const setUp = () => database.query(postgresSetup(BLOG_TABLES))
     await Promise.all([setUp(), setUp(), setUp()])
@@ -31,14 +31,14 @@ describe.runIf(HAS_POSTGRES)('the SQL', () => {
     expect(await gone()).toEqual([])
   })
 
-  it('adds to the columns that another service follows', async () => {
+  it('keeps the columns that another service already follows when it adds one', async () => {
     const database = await postgres.open(BLOG, { posts: ['id'] })
     await database.query(postgresSetup({ posts: ['author_id'] }))
     await database.query('delete from posts where id = 10')
     expect((await database.value('select keys from mtaio.changes')).sort()).toEqual(['author_id=1', 'id=10'])
   })
 
-  it('is removed for one table, or as a whole, and writes go on', async () => {
+  it('can be uninstalled for one table or entirely without breaking writes', async () => {
     const { query, value } = await postgres.open()
     const triggers = () => value("select count(*)::integer from pg_trigger where tgname like 'mtaio%'")
     expect(await triggers()).toBe(8)
@@ -49,7 +49,7 @@ describe.runIf(HAS_POSTGRES)('the SQL', () => {
     expect([await triggers(), await value('select count(*)::integer from posts')]).toEqual([0, 0])
   })
 
-  it('is removed for a table that was renamed, and stays for the one that has its old name', async () => {
+  it("lets unfollow() remove a renamed table's triggers without affecting a new table with its old name", async () => {
     const { query, value } = await postgres.open()
     await query(`alter table users rename to people; create table users (id integer);
       select mtaio.follow('users'); select mtaio.unfollow('people')`)
@@ -57,7 +57,7 @@ describe.runIf(HAS_POSTGRES)('the SQL', () => {
     expect((await value(triggered)).sort()).toEqual(['posts', 'users'])
   })
 
-  it('is removed as its first lines say without a deadlock with a writer, also after a table was dropped', async () => {
+  it("includes an uninstall command that doesn't deadlock with a writer, even after a table was dropped", async () => {
     const { query, value, begin } = await postgres.open()
     await query('drop table posts')
     const writer = await begin('select from users for update')
@@ -67,7 +67,7 @@ describe.runIf(HAS_POSTGRES)('the SQL', () => {
     expect(await value("select to_regnamespace('mtaio')")).toBeNull()
   })
 
-  it('runs as a member of its first role, and fails no write when that member has lost its rights', async () => {
+  it('runs as a member of the installing role, and writes still work after that membership is revoked', async () => {
     const database = await postgres.open(BLOG, { users: ['id'] })
     await database.asSuperuser('create role migrator login in role app')
     const migrate = () => postgres.server().psql(postgresSetup(BLOG_TABLES), database.name, 'migrator')
@@ -78,7 +78,7 @@ describe.runIf(HAS_POSTGRES)('the SQL', () => {
     await expect(migrate()).rejects.toThrow('set up by the role app')
   })
 
-  it('needs no rights for writers, and tells a follower which it lacks', async () => {
+  it('requires no grants for writers, and a follower without privileges gets SQL that grants them', async () => {
     const database = await postgres.open()
     await database.asSuperuser('create role "Clerk" login; grant select, update on users to "Clerk"')
     const clerk = openPool(postgres.server().url(database.name, 'Clerk'))
@@ -93,7 +93,7 @@ describe.runIf(HAS_POSTGRES)('the SQL', () => {
     expect(await gone()).toEqual(['posts of 2', 'all posts'])
   })
 
-  it('takes names as they are', async () => {
+  it('handles mixed-case, reserved, very long, and special-character identifiers', async () => {
     const odd = "it's $mtaio$ $$ \\ %s: é"
     const long = 'x'.repeat(62)
     const schema = `create schema "Billing";
@@ -120,7 +120,7 @@ describe.runIf(HAS_POSTGRES)('the SQL', () => {
     }
   })
 
-  it('is what `mtaio postgres sql` prints, and psql runs it', async () => {
+  it('is printed by `mtaio postgres sql`, and runs in psql', async () => {
     const { output } = await command.run(['postgres', 'sql', 'users:id', 'posts:id,author_id'])
     expect(output).toBe(postgresSetup(BLOG_TABLES))
     const database = await postgres.open(BLOG, {})
@@ -133,8 +133,8 @@ describe.runIf(HAS_POSTGRES)('the SQL', () => {
   })
 })
 
-describe.runIf(HAS_POSTGRES)('a follower', () => {
-  it('is refused with the SQL that the database lacks', async () => {
+describe.runIf(HAS_POSTGRES)('followPostgres', () => {
+  it('rejects with POSTGRES_SETUP and the SQL to run when the schema or triggers are missing', async () => {
     const database = await postgres.open(BLOG, {})
     const steps = [
       [{ users: [] }, 'the schema mtaio is missing'],
@@ -150,7 +150,7 @@ describe.runIf(HAS_POSTGRES)('a follower', () => {
     }
   })
 
-  it('is refused for what cannot be followed', async () => {
+  it('rejects a missing table, a view, and a partition', async () => {
     const database = await postgres.open(`${BLOG} create view names as select name from users;
       create table events (year integer) partition by list (year); create table others partition of events default`)
     const cases = [
@@ -164,7 +164,7 @@ describe.runIf(HAS_POSTGRES)('a follower', () => {
     }
   })
 
-  it('is refused for invalid options, and for a query that runs in a transaction', async () => {
+  it('rejects invalid options, and a query function that runs inside a transaction', async () => {
     const { query, url, follow } = await postgres.open()
     const cases: [object, string][] = [
       [{ tables: ['users'] }, 'tables must be an object'],
@@ -184,7 +184,7 @@ describe.runIf(HAS_POSTGRES)('a follower', () => {
     )
   })
 
-  it('works with version 1 of the schema as it was recorded, and refuses a later one', async () => {
+  it('works with the recorded version 1 of the mtaio schema, and rejects a later version', async () => {
     const database = await postgres.open(BLOG + SCHEMA_1, {})
     const options = { ...BY_SYNC, tables: BLOG_TABLES }
     const following = await database.follow(options)
@@ -204,7 +204,7 @@ describe.runIf(HAS_POSTGRES)('a follower', () => {
   })
 })
 
-describe.runIf(HAS_POSTGRES)('the log', () => {
+describe.runIf(HAS_POSTGRES)('the PostgreSQL change log', () => {
   const TIME_PASSES = "update mtaio.state set prune_next_since = now() - interval '11 minutes'"
   const PRUNE = 'select mtaio.prune(1000)'
 
@@ -218,7 +218,7 @@ describe.runIf(HAS_POSTGRES)('the log', () => {
     return { ...database, pruneLater, keys }
   }
 
-  it('keeps a row until its transaction has been over for a whole period', async () => {
+  it('keeps a row for a full pruning period after its transaction ends', async () => {
     const { query, begin, pruneLater, keys } = await openLog()
     await query("update users set name = 'early' where id = 1")
     const slow = await begin("update users set name = 'slow' where id = 2")
@@ -231,7 +231,7 @@ describe.runIf(HAS_POSTGRES)('the log', () => {
     expect(await keys()).toEqual([])
   })
 
-  it('costs a follower that it was pruned past the followed entries, and no others', async () => {
+  it('makes a follower invalidate all followed entries, but no others, if unread rows are removed', async () => {
     const { query, follow, pruneLater, keys } = await openLog()
     const gone = await probeBlog(await follow())
     await query("update users set name = 'pruned' where id = 1")
@@ -254,7 +254,7 @@ describe.runIf(HAS_POSTGRES)('the log', () => {
     }).not.toContain('id=1')
   })
 
-  it('recovers from the transaction ids of another server, as a dump brings them', async () => {
+  it("keeps working when a restored dump contains another server's higher transaction IDs", async () => {
     const { query, follow, keys } = await openLog()
     await query(`update mtaio.state set pruned_below = '9000000000', prune_next = '9000000001';
       insert into mtaio.changes values ('9000000002', 'public.users', '{id=1}')`)

@@ -38,14 +38,14 @@ async function follow(database: Database, url = database.url) {
   return { ...following, route, polls, gone, expectSkip }
 }
 
-describe.runIf(HAS_POSTGRES)('the snapshot check of followPostgres', () => {
+describe.runIf(HAS_POSTGRES)("followPostgres's snapshot check, which skips polls when nothing has committed", () => {
   let server: PostgresServer
   beforeAll(async () => {
     server = await startPostgres({ settings })
   })
   afterAll(() => server.stop())
 
-  it.each(['1.1.0', '1.2.0', '1.3.0', '1.6.0', '1.7.0'])('sees writes and DDL with the SQL of %s', async (release) => {
+  it.each(['1.1.0', '1.2.0', '1.3.0', '1.6.0', '1.7.0'])("sees writes and DDL with %s's setup SQL", async (release) => {
     const sql = readFileSync(new URL(`../../releases/${release}/postgres.sql`, import.meta.url), 'utf8')
     const database = await openDatabase(server, BLOG + sql, {})
     const { gone, expectSkip } = await follow(database)
@@ -69,7 +69,7 @@ describe.runIf(HAS_POSTGRES)('the snapshot check of followPostgres', () => {
     expect(await gone()).toEqual(['user 1'])
   })
 
-  it('repeats a failed invalidation', async () => {
+  it("doesn't skip the retry of a failed invalidation", async () => {
     const database = await openDatabase(server)
     const { cache, gone } = await follow(database)
     await database.query(rename(1))
@@ -107,7 +107,7 @@ describe.runIf(HAS_POSTGRES)('the snapshot check of followPostgres', () => {
     await oldest('rollback')
   })
 
-  it('notices a failover to a copy with the same snapshot', async () => {
+  it('detects a failover to a promoted replica that has the same snapshot', async () => {
     const database = await openDatabase(server)
     const copy = await startPostgres({ settings, standbyOf: server })
     await copy.psql('select pg_promote()')

@@ -1,6 +1,6 @@
 /**
- * Runs the contract of every cache over the built package, in the runtime that runs this file, and checks expiry in real
- * time. Imports nothing of a single runtime. Throws at the first failure.
+ * Runs the cache contract against the built package in the current runtime, and checks expiration in real time. Imports
+ * nothing runtime-specific. Throws at the first failure.
  */
 import { CacheKeyError, TTLCache, TTLFIFOCache, TTLLFUCache, TTLLRUCache } from '@mtaio/core'
 import { cacheContract, ManualClock } from '@mtaio/core/testing'
@@ -35,10 +35,10 @@ const failure = await cache.getOrThrow('key').catch((error) => error)
 if (!(failure instanceof CacheKeyError)) throw new Error('an error is not of its type', { cause: failure })
 await cache[Symbol.asyncDispose]()
 
-// Left as it is: its sweeps keep no process alive, so this one ends.
+// Left open on purpose: its sweeps must not keep the process alive.
 await new TTLCache().set('key', 'value', '1h')
 
-// Others than Node give out Node's version too, so theirs is looked for first.
+// Bun and Deno also report a Node.js version, so check for theirs first.
 const versions = globalThis.process?.versions ?? {}
 const runtime = ['bun', 'deno', 'node'].find((name) => versions[name]) ?? 'unknown'
 console.log(`${runtime} ${versions[runtime]}: ${held} promises held`)

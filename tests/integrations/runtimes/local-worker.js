@@ -51,7 +51,7 @@ export default {
     if (route === 'arrivals') return Response.json(arrivals)
     arrivals++
     const answer = routes[route](`${env.SOURCE}/${name}`, (refresh) => context.waitUntil(refresh))
-    // This request ends when the test lets it, and takes its load with it.
+    // This request ends when the test releases it, which cancels its load.
     if (searchParams.has('leaves')) return Response.json(await read(`${env.SOURCE}/${name}-leaves`))
     return Response.json(await answer)
   },

@@ -1,4 +1,4 @@
-/** Runs a Worker in the newest workerd, the runtime of Cloudflare Workers, which npm brings. */
+/** Runs a Worker in the newest workerd, the Cloudflare Workers runtime, which is installed from npm. */
 import { execFileSync, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdtempSync, writeFileSync } from 'node:fs'

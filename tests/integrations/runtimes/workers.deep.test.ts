@@ -13,7 +13,7 @@ import { installWorkerd, startWorker, type Worker } from './workerd.js'
 const folder = mkdtempSync(join(tmpdir(), 'mtaio-worker-'))
 const until = (check: () => unknown) => vi.waitFor(check, { timeout: 15_000, interval: 20 })
 
-/** The requests that the source has got, by name. The test answers them. */
+/** The requests that the data source has received, by name. The test responds to them. */
 const requests = new Map<string, ServerResponse[]>()
 const source = createServer(({ url }, response) => {
   requests.set(url!.slice(1), [...(requests.get(url!.slice(1)) ?? []), response])
@@ -40,7 +40,7 @@ afterAll(() => {
 
 // Before `navigator`, before `WeakRef`, and with both.
 describe.each(['2021-11-03', '2024-01-01', '2026-04-01'])(
-  'a cache at module scope, with compatibility date %s',
+  'a module-scope cache in a Cloudflare Worker, with compatibility date %s',
   (date) => {
     let worker: Worker
     beforeAll(async () => {
@@ -58,7 +58,7 @@ describe.each(['2021-11-03', '2024-01-01', '2026-04-01'])(
       return { answers }
     }
 
-    it('loads, times out, expires and refreshes', async () => {
+    it('supports loading, load timeouts, expiration, and stale-while-revalidate', async () => {
       expect(await worker.ask('/basics')).toEqual({
         config: 'from module scope',
         loaded: 'old',
@@ -70,7 +70,7 @@ describe.each(['2021-11-03', '2024-01-01', '2026-04-01'])(
     })
 
     it.each(['getOrSet', 'withCache', 'getOrSetMany'])(
-      '%s answers five overlapping requests with one load',
+      '%s coalesces five concurrent requests into one load',
       async (call) => {
         const { answers } = await overlapping(5, `/${call}/${call}`)
         ;(await sourceRequest(call)).end('page')
@@ -79,13 +79,13 @@ describe.each(['2021-11-03', '2024-01-01', '2026-04-01'])(
       },
     )
 
-    it('loads more keys at once than a request may have timers', async () => {
+    it('getOrSetMany loads 10,001 keys without exceeding the per-request timer limit', async () => {
       const answer = worker.ask('/getOrSetMany/large')
       ;(await sourceRequest('large')).end('page')
       expect(await answer).toBe('page')
     })
 
-    it.each(['getOrSet', 'getOrSetMany'])('one waiting %s takes over the load of a request that ends', async (call) => {
+    it.each(['getOrSet', 'getOrSetMany'])('a waiting %s takes over a load whose request has ended', async (call) => {
       const name = `ended-${call}`
       const first = worker.ask(`/${call}/${name}?leaves`)
       await sourceRequest(name)
@@ -100,8 +100,8 @@ describe.each(['2021-11-03', '2024-01-01', '2026-04-01'])(
     // These take seconds, and do not depend on the date.
     if (date < '2026') return
 
-    describe('loads that outlast a second', () => {
-      it('are not taken over while their request lives', async () => {
+    describe('slow loads', () => {
+      it("aren't taken over while the request that started them is still active", async () => {
         const { answers } = await overlapping(3, '/getOrSet/slow')
         const request = await sourceRequest('slow')
         // The Worker's clock cannot be injected.
@@ -110,13 +110,13 @@ describe.each(['2021-11-03', '2024-01-01', '2026-04-01'])(
         expect(requests.get('slow')).toHaveLength(1)
       })
 
-      it('begin again if they were refreshes that ended with their request', async () => {
+      it('restart if a background refresh was canceled when its request ended', async () => {
         await worker.ask('/expired/lost')
         expect(await worker.ask('/forgetsWaitUntil/lost')).toBe('old')
         await until(async () => expect(await worker.ask('/refreshes/lost')).toBe('new'))
       })
 
-      it('go to waitUntil after a softTimeout', async () => {
+      it('finish through waitUntil after softTimeout returns the stale value', async () => {
         await worker.ask('/expired/soft')
         expect(await worker.ask('/softTimeout/soft')).toBe('old')
         ;(await sourceRequest('soft')).end('new')
@@ -126,7 +126,7 @@ describe.each(['2021-11-03', '2024-01-01', '2026-04-01'])(
   },
 )
 
-describe.runIf(requireRedis())('Redis', () => {
+describe.runIf(requireRedis())('DistributedCache on Redis in a Cloudflare Worker', () => {
   let redis: RedisServer
   let worker: Worker
   beforeAll(async () => {
@@ -141,7 +141,7 @@ describe.runIf(requireRedis())('Redis', () => {
   })
   afterAll(() => Promise.all([worker.stop(), redis.stop()]))
 
-  it('works per request and in a Durable Object, also when requests overlap', async () => {
+  it('works with one cache per request and in a Durable Object, even with concurrent requests', async () => {
     for (const path of ['/own', '/room']) {
       expect(await worker.ask(path)).toEqual([{ name: 'Ada' }, 'loaded', expect.any(Number)])
       const answers = await Promise.all(Array.from({ length: 5 }, () => worker.ask(path)))
@@ -156,7 +156,7 @@ describe.runIf(requireRedis())('Redis', () => {
     }
   })
 
-  it('closes after the refresh that went to waitUntil, which may use the cache', async () => {
+  it('close() waits for a background refresh in waitUntil, which can still use the cache', async () => {
     const first = worker.ask('/refresh/renewed')
     ;(await sourceRequest('renewed')).end('old')
     expect(await first).toBe('old')

@@ -6,7 +6,7 @@ import { workspaceAlias } from '../../../scripts/lib/sources.mjs'
 
 const packages = (path: string) => fileURLToPath(new URL(`../../../packages/${path}`, import.meta.url))
 
-/** Builds it into a folder, and tells where it is. */
+/** Builds the command into a folder, and returns its path. */
 export async function buildCommand(folder: string): Promise<string> {
   const outfile = join(folder, 'mtaio.cjs')
   await build({
@@ -16,7 +16,7 @@ export async function buildCommand(folder: string): Promise<string> {
     platform: 'node',
     target: 'node20',
     format: 'cjs',
-    // Only the dashboard's page is found by it.
+    // `import.meta` is only used to locate the dashboard's page.
     logOverride: { 'empty-import-meta': 'silent' },
     alias: workspaceAlias,
   })

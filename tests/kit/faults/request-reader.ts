@@ -1,4 +1,4 @@
-/** Reads commands, arrays of bulk strings, and writes what stands for them. */
+/** Parses commands (arrays of bulk strings), and returns the bytes to forward in their place. */
 export class RequestReader {
   private rest = Buffer.alloc(0)
 

@@ -20,7 +20,7 @@ export class SleepingMachine {
     onTestFinished(() => date.mockRestore())
   }
 
-  /** Returns the way to a server whose time passes during a suspend. Its keys do not expire early. */
+  /** Returns a proxy to a server whose time advances during a suspend. Its keys don't expire early. */
   async reach(server: { readonly port: number }): Promise<FaultProxy> {
     const proxy = await FaultProxy.open(server.port)
     proxy.refuse = () => undefined

@@ -8,12 +8,12 @@ import { until } from './redis-topologies.js'
 /** Debian puts it in a folder that only root has on the PATH. */
 export const TWEMPROXY = findProgram('nutcracker') ?? ['/usr/sbin/nutcracker'].find(existsSync)
 
-/** It ends with the test. */
+/** Starts twemproxy, which is stopped after the test. */
 export async function startTwemproxy(servers: readonly { readonly port: number }[]): Promise<{ port: number }> {
   const [port, statistics] = await Promise.all([freePort(), freePort()])
   const file = join(temporaryFolder(), 'nutcracker.yml')
   const lines = ['pool:', `  listen: 127.0.0.1:${port}`, '  redis: true', '  servers:']
-  // Named, so that keys are placed alike in each run.
+  // The servers are named so that keys are distributed the same way in every run.
   writeFileSync(
     file,
     [...lines, ...servers.map((server, i) => `   - 127.0.0.1:${server.port}:1 server${i}`), ''].join('\n'),

@@ -1,4 +1,4 @@
-/** Hosted services charge for each command, so a script's ordinary answers must cause no repetition or further check. */
+/** Hosted services charge per command, so a script's ordinary responses must not trigger retries or extra checks. */
 import { expect, it } from 'vitest'
 import { logCommands } from '#kit/clients/command-log.js'
 import { openCache } from '#kit/clients/open-cache.js'
@@ -15,7 +15,7 @@ async function connect() {
   return { cache, commands: log.commands }
 }
 
-it('an increment does not repeat a script that cannot add to its tagged number', async () => {
+it('incrementing a tagged number sends the increment script at most once', async () => {
   const { cache, commands } = await connect()
   await cache.set('visits', 1, { tags: ['statistics'] })
   expect(await cache.increment('visits')).toBe(2)
@@ -25,6 +25,6 @@ it('an increment does not repeat a script that cannot add to its tagged number',
 it('setting a counter takes one command', async () => {
   const { cache, commands } = await connect()
   for (let count = 0; count < 50; count++) await cache.set('visits', count)
-  // The rest is room for the client's checks in the background.
+  // The margin allows for the client's background checks.
   expect(commands.length).toBeLessThan(70)
 })

@@ -1,4 +1,4 @@
-/** Counters and other conditional writes of several clients, also on servers that are full or dead. */
+/** Tests counters and other conditional writes with several clients, including on servers that are full or down. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { logCommands } from '#kit/clients/command-log.js'
@@ -18,7 +18,7 @@ const PATIENT = { operationTimeout: 30 }
 const REPLACE = Symbol.for('@mtaio/replace')
 const times = <R>(count: number, make: (index: number) => R): R[] => Array.from({ length: count }, (_, i) => make(i))
 
-/** Clients that derive the same version from what they have read. The latency makes them read at the same time. */
+/** Opens clients that derive the same version from the same read. The latency makes their reads overlap. */
 async function openRivals(servers: readonly Server[], count: number, options = {}) {
   const random = vi.spyOn(Math, 'random').mockReturnValue(0.5)
   onTestFinished(() => random.mockRestore())
@@ -41,7 +41,7 @@ const twoServers = (): Promise<Server[]> => Promise.all([startRedisServer(), sta
 const cluster = async (): Promise<readonly Server[]> => (await startOneShardCluster()).masters
 const oldNode = async (): Promise<Server[]> => [await startOldNode()]
 
-describe.runIf(requireRedis())('clients that draw the same random numbers', () => {
+describe.runIf(requireRedis())('concurrent clients that generate identical write versions', () => {
   it.for([
     ['a plain counter', oneServer, {}, {}],
     ['a plain counter on two servers', twoServers, {}, {}],
@@ -50,7 +50,7 @@ describe.runIf(requireRedis())('clients that draw the same random numbers', () =
     ['a tagged number in a Redis Cluster', cluster, { tags: ['t'] }, {}],
     ['an encrypted number', oneServer, {}, { encryption: Buffer.alloc(32, 1) }],
   ] as const)(
-    'each get a sum of their own beside touch: $0',
+    'get a unique result from every increment while also calling touch: $0',
     { timeout: 120_000 },
     async ([, start, entry, options]) => {
       const clients = await openRivals(await start(), 4, options)
@@ -65,14 +65,14 @@ describe.runIf(requireRedis())('clients that draw the same random numbers', () =
     },
   )
 
-  it('lose no save of a session', async () => {
+  it("don't lose concurrent updates to a session", async () => {
     const clients: any[] = await openRivals(await oneServer(), 4)
     await clients[0].set('s', '')
     await Promise.all(clients.map((cache, i) => cache[REPLACE]('s', (stored: string) => stored + i, 600)))
     expect([...(await clients[0].get('s'))].sort().join('')).toBe('0123')
   })
 
-  it('do not take the sum of another for their own after a request was lost', async () => {
+  it("report UNKNOWN_OUTCOME for a lost increment instead of returning another client's result", async () => {
     const server = await startRedisServer()
     const [other] = await openRivals([server], 1)
     await other!.set('n', 0, { tags: ['t'] })
@@ -95,15 +95,15 @@ describe.runIf(requireRedis())('clients that draw the same random numbers', () =
   })
 })
 
-describe.runIf(requireRedis())('increments beside touch', () => {
-  it('share one read and one script, and report the TTL of their moment', async () => {
+describe.runIf(requireRedis())('increments that run concurrently with touch', () => {
+  it('are batched into at most two script calls, and each returns the TTL as of its own call', async () => {
     const log = await logCommands(await startRedisServer())
     const cache = openCache([log], PATIENT)
     await cache.set('n', 0, 100)
     await cache.increment('n', 0)
     const increment = () => cache.increment('n', 1, { entry: true })
     log.commands.length = 0
-    // The first call may go at once. The others wait for it together.
+    // The first call may be sent immediately. The others wait for it as one batch.
     const [, before, , after] = await Promise.all([increment(), increment(), cache.touch('n', 900), increment()])
     expect([before.value, before.ttl <= 100, after.value, after.ttl > 800]).toEqual([2, true, 3, true])
     const digests = log.commands
@@ -113,7 +113,7 @@ describe.runIf(requireRedis())('increments beside touch', () => {
     expect(await cache.ttl('n')).toBeGreaterThan(800)
   })
 
-  it.for([[[]], [['t']]])('succeed on a full server, with the tags %j', async ([tags]) => {
+  it.for([[[]], [['t']]])('succeed when the server is out of memory (tags: %j)', async ([tags]) => {
     const server = await startRedisServer()
     const cache = openCache([server], PATIENT)
     await cache.set('n', 0, { ttl: 60, tags })
@@ -123,15 +123,15 @@ describe.runIf(requireRedis())('increments beside touch', () => {
   })
 })
 
-describe.runIf(requireRedis())('increments for a dead shard of a Redis Cluster', () => {
-  it('are refused with the cause, also those that have waited together', async () => {
+describe.runIf(requireRedis())('increments on a Redis Cluster shard that is down', () => {
+  it('reject with ECONNREFUSED or CLUSTERDOWN, even if they were queued behind other increments', async () => {
     const { masters } = await startRedisCluster({ replicas: false })
     const cache = openCache([masters[0]!], { operationTimeout: 2 })
     cache.on('error', () => {})
     const key = times(99, (i) => `n${i}`).find((name) => slotOf(`mtaio:${name}`) > 12_000)!
     await cache.with({ timeout: 30 }).increment(key)
     await masters[2]!.kill()
-    // This call may still meet the old connection.
+    // This call may still use the old connection.
     await cache.increment(key).catch(() => undefined)
     const calls: Promise<any>[] = []
     for (let i = 0; i < 60; i++) {
@@ -139,7 +139,7 @@ describe.runIf(requireRedis())('increments for a dead shard of a Redis Cluster',
       await sleep(50)
     }
     const errors = await Promise.all(calls)
-    // On a busy machine a call can run out of time while it waits for its turn, or during an attempt to connect.
+    // On a busy machine, a call can time out while it's queued or while the client is connecting.
     const hasCause = (error: any) =>
       ['ECONNREFUSED', 'CLUSTERDOWN'].includes(error.code) && outcomeOf(error) === 'refused'
     expect(errors.filter(hasCause).length, errors.map(({ code }) => code).join()).toBeGreaterThan(40)

@@ -1,4 +1,4 @@
-/** Counters on real servers whose connections stall, are lost or are forgotten. */
+/** Tests counters on real servers when connections stall, close, or are silently dropped. */
 
 import { setTimeout as sleep } from 'node:timers/promises'
 import { ManualClock } from '@mtaio/core/testing'
@@ -7,10 +7,10 @@ import { FaultProxy } from '#kit/faults/fault-proxy.js'
 import { requireRedis, startRedisServer } from '#kit/servers/redis-server.js'
 import { open, redis, server, useSharedServer } from '#kit/servers/shared-server.js'
 
-describe.runIf(requireRedis())('a cache on real servers', () => {
+describe.runIf(requireRedis())('a cache on Redis', () => {
   useSharedServer()
 
-  it('renews the TTL of a number that another client adds to all the time', async () => {
+  it("extends a counter's TTL with touch while another client keeps incrementing it", async () => {
     const [counting, cache] = [open(), open(server.port, { operationTimeout: 60 })]
     await counting.increment('n', 1, { ttl: 60 })
     let isOver = false
@@ -24,7 +24,7 @@ describe.runIf(requireRedis())('a cache on real servers', () => {
     expect(await cache.ttl('n')).toBeGreaterThan(60)
   })
 
-  it('counts every increment once, of many clients at once', async () => {
+  it('applies every increment exactly once when several clients increment concurrently', async () => {
     const clients = [open(), open(), open()]
     const callers = clients.flatMap((cache) => Array.from({ length: 20 }, () => cache))
     const sums = await Promise.all(
@@ -39,7 +39,7 @@ describe.runIf(requireRedis())('a cache on real servers', () => {
     expect(await clients[0]!.get('n')).toBe(1200)
   })
 
-  it('goes on counting where a server has lost what the other one has', async () => {
+  it("keeps a counter's value when one replica loses it", async () => {
     const second = await startRedisServer()
     const cache = open(server.port, { nodes: [`127.0.0.1:${server.port}`, `127.0.0.1:${second.port}`] })
     const keys = Array.from({ length: 10 }, (_, i) => `n${i}`)
@@ -49,7 +49,7 @@ describe.runIf(requireRedis())('a cache on real servers', () => {
     expect(await count()).toEqual(keys.map(() => 2))
   })
 
-  it('does not repeat an increment whose answer was lost', async () => {
+  it("rejects an increment with UNKNOWN_OUTCOME and doesn't retry it if its response is lost", async () => {
     const proxy = await FaultProxy.open(server.port)
     const cache = open(proxy.port, { operationTimeout: 1 })
     await cache.increment('n')
@@ -58,7 +58,7 @@ describe.runIf(requireRedis())('a cache on real servers', () => {
     expect(await cache.get('n')).toBe(2)
   })
 
-  it('counts over another connection where a balancer has forgotten the idle one', async () => {
+  it('increments successfully after a load balancer silently drops the idle connection', async () => {
     const proxy = await FaultProxy.open(server.port)
     const clock = new ManualClock()
     const cache = open(proxy.port, { clock })
@@ -69,19 +69,19 @@ describe.runIf(requireRedis())('a cache on real servers', () => {
     expect(await cache.increment('n').finally(() => clearInterval(moving))).toBe(2)
   })
 
-  it('counts after this process was frozen, and the server has closed the connection meanwhile', async () => {
+  it('increments successfully if the server closed the connection while the process was frozen', async () => {
     const cache = open()
     await cache.increment('n')
     const closed = redis.call('CLIENT', 'KILL', 'TYPE', 'normal')
     const end = performance.now() + 100
     while (performance.now() < end);
-    // The call comes with the first events after that.
+    // Make the call in the first event loop iteration after the freeze.
     await new Promise(setImmediate)
     expect(await cache.increment('n')).toBe(2)
     await closed
   })
 
-  it('counts after this process was frozen, and a balancer has forgotten the connection meanwhile', async () => {
+  it('increments successfully if a load balancer dropped the connection while the process was frozen', async () => {
     const proxy = await FaultProxy.open(server.port)
     const cache = open(proxy.port)
     await cache.increment('n')

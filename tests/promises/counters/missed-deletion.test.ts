@@ -4,7 +4,7 @@ import { numbered } from '#kit/clients/cache-files.js'
 import { FaultProxy } from '#kit/faults/fault-proxy.js'
 import { startNodes } from '#kit/servers/started-nodes.js'
 
-/** Notes name servers by their ids, so clients that take different routes need the same ids. */
+/** Notes identify servers by ID, so clients that take different routes need the same IDs. */
 function openWithIds(servers: readonly { readonly port: number }[]): DistributedCache<number> {
   const nodes = servers.map(({ port }, index) => ({ id: `server ${index}`, host: '127.0.0.1', port }))
   const cache = new DistributedCache<number>({ nodes, operationTimeout: 20 })
@@ -13,11 +13,11 @@ function openWithIds(servers: readonly { readonly port: number }[]): Distributed
   return cache
 }
 
-it('another client does not add to a counter whose deletion one server has missed', async () => {
+it('another client restarts a deleted counter from zero even if one replica missed the delete', async () => {
   const [first, second] = await startNodes(2)
   const line = await FaultProxy.open(first.port)
   const writer = openWithIds([line, second])
-  // With this many keys, each server does the adding for some of them.
+  // With this many keys, each server is the coordinator for some of them.
   const deleted = numbered('deleted ', 20)
   const bystanders = numbered('bystander ', 20)
   await Promise.all([...deleted, ...bystanders].map((key) => writer.increment(key, 100)))

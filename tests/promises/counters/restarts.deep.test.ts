@@ -1,4 +1,4 @@
-/** One of two servers crashes, and restarts from an old snapshot. No change builds on what that server holds. */
+/** One of two servers crashes and restarts from an old snapshot. No write may be based on its stale data. */
 import { withLock } from '@mtaio/core'
 import { Redis } from 'ioredis'
 import { describe, expect, it } from 'vitest'
@@ -11,7 +11,7 @@ import { Placement } from '../../../packages/distributed/src/redis/replicas/plac
 type Cache = DistributedCache<number>
 
 const IDS = ['a', 'b']
-/** Keys for which the first server decides. */
+/** Keys whose coordinator is the first server. */
 const KEYS = Array.from({ length: 30 }, (_, index) => `key ${index}`).filter(
   (key) => new Placement(IDS).order(key)[0] === 'a',
 )
@@ -36,7 +36,7 @@ async function setUp(usesIoredis = false): Promise<{ a: RestartableServer; cache
   const cache = open()
   await cache.set('bystander', 1)
   await forAll((key) => cache.increment(key, 10))
-  // A connection that ends within 50 ms counts as a failure, after which the other server would decide.
+  // A connection that closes within 50 ms counts as a failure, which would make the other server the coordinator.
   await new Promise((resolve) => setTimeout(resolve, 60))
   return { a: servers[0]!, cache, other: open() }
 }
@@ -46,7 +46,7 @@ async function forAll<R>(call: (key: string) => Promise<R>): Promise<R[]> {
   return [...new Set(await Promise.all(KEYS.map(call)))]
 }
 
-describe.runIf(requireRedis())('the first call after a restart from a snapshot', () => {
+describe.runIf(requireRedis())('the first call after one of two replicas restarts from an old snapshot', () => {
   it.each<[string, (cache: Cache, key: string) => Promise<unknown>, unknown, number | undefined]>([
     ['increment', (cache, key) => cache.increment(key), 101, 101],
     [
@@ -59,7 +59,7 @@ describe.runIf(requireRedis())('the first call after a restart from a snapshot',
     ['take', (cache, key) => cache.take(key), 100, undefined],
     ['touch', (cache, key) => cache.touch(key, '2h'), true, 100],
     ['expire', (cache, key) => cache.expire(key), true, undefined],
-  ])('builds on the newest value: %s', async (_, change, result, left) => {
+  ])("uses the newest value, not the snapshot's: %s", async (_, change, result, left) => {
     const { a, cache, other } = await setUp()
     await command(a, 'SAVE')
     await forAll((key) => cache.increment(key, 90))
@@ -82,7 +82,7 @@ describe.runIf(requireRedis())('the first call after a restart from a snapshot',
     expect([await forAll((key) => cache.increment(key)), await forAll((key) => other.get(key))]).toEqual([[101], [101]])
   })
 
-  it('commits no transaction that has read the value of the snapshot', async () => {
+  it("doesn't commit a transaction whose stale read matches the snapshot", async () => {
     const { a, cache, other } = await setUp()
     const key = KEYS[0]!
     await command(a, 'SAVE')
@@ -100,7 +100,7 @@ describe.runIf(requireRedis())('the first call after a restart from a snapshot',
     expect(await other.get(key)).toBe(101)
   })
 
-  it('takes no lock that was taken after the snapshot', async () => {
+  it("can't acquire a lock that another client acquired after the snapshot", async () => {
     const { a, cache, other } = await setUp()
     await command(a, 'SAVE')
     const holdAll = async ([key, ...rest]: string[]): Promise<unknown> => {

@@ -1,5 +1,5 @@
 // @vitest-environment-options { "needsSqlite": true }
-/** An invalidation waits only for the earlier changes of its client, and only until its own deadline. */
+/** An invalidation only waits for its own client's earlier writes, and only until its deadline. */
 import { ManualClock } from '@mtaio/core/testing'
 import type { StoreCache } from '@mtaio/distributed'
 import { expect, it, vi } from 'vitest'
@@ -9,7 +9,7 @@ it.each<[string, (cache: StoreCache) => Promise<unknown>]>([
   ['deleteByTag', (cache) => cache.deleteByTag('users')],
   ['deleteByPrefix', (cache) => cache.deleteByPrefix('user:')],
   ['clear', (cache) => cache.clear()],
-])('%s times out behind a slow write, and still removes its entry', async (_, invalidate) => {
+])('%s times out when queued behind a slow write, but still removes the written entry', async (_, invalidate) => {
   const clock = new ManualClock()
   const slowAnswer = new Promise<void>((resolve) => clock.setTimer(resolve, 5000))
   const { cache } = openGatedCache(({ method }) => method === 'write' && slowAnswer, { clock, operationTimeout: 2 })
@@ -28,7 +28,7 @@ it.each<[string, (cache: StoreCache) => Promise<unknown>]>([
   expect(await cache.get('user:7')).toBeUndefined()
 })
 
-it('deleteByPrefix does not wait for a read that is held up', async () => {
+it("deleteByPrefix doesn't wait for a blocked read of a matching key", async () => {
   const clock = new ManualClock()
   const slowAnswer = new Promise<void>((resolve) => clock.setTimer(resolve, 5000))
   let isSlow = true

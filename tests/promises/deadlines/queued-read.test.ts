@@ -6,7 +6,7 @@ import { type GatedCall, openGatedCache, turnsOfTheLoop } from '#kit/faults/gate
 it.each([
   ['does not blame a quick write', 100, false],
   ['blames a write that took most of its time', 1900, true],
-])('a read that times out after its turn %s', async (_, writeTime, isBlamed) => {
+])('the timeout error of a read that was queued behind a write %s', async (_, writeTime, isBlamed) => {
   const clock = new ManualClock()
   const written = new Promise<void>((resolve) => clock.setTimer(resolve, writeTime))
   const gate = ({ method }: GatedCall) => (method === 'read' ? new Promise(() => {}) : written)

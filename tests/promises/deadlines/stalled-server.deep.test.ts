@@ -6,10 +6,10 @@ import { FaultProxy } from '#kit/faults/fault-proxy.js'
 import { requireRedis, startRedisServer } from '#kit/servers/redis-server.js'
 import { open, server, useSharedServer } from '#kit/servers/shared-server.js'
 
-describe.runIf(requireRedis())('a cache on real servers', () => {
+describe.runIf(requireRedis())('a cache on Redis', () => {
   useSharedServer()
 
-  it('counts for those who have time left when a stall ends, also beside others that have waited', async () => {
+  it('completes a queued increment if the server resumes in time, even though an earlier one timed out', async () => {
     const stalled = await startRedisServer()
     const cache = open(stalled.port, { operationTimeout: 1 })
     await cache.increment('k')
@@ -24,7 +24,7 @@ describe.runIf(requireRedis())('a cache on real servers', () => {
     expect(await calls[2]).toBeTypeOf('number')
   })
 
-  it('counts for callers with time also beside one that has little', async () => {
+  it('completes concurrent increments when one of them has a short timeout that expires', async () => {
     const proxy = await FaultProxy.open(server.port)
     const cache = open(proxy.port)
     await cache.increment('k')
@@ -34,7 +34,7 @@ describe.runIf(requireRedis())('a cache on real servers', () => {
     expect(await Promise.all(calls)).toEqual([2, 'CacheTimeoutError', expect.any(Number)])
   })
 
-  it('returns its value where it answers late, but before the source does or where that fails', async () => {
+  it('returns the cached value from a slow server if the loader hangs or fails', async () => {
     const proxy = await FaultProxy.open(server.port)
     const cache = open(proxy.port)
     await cache.set('k', 'cached')
@@ -45,7 +45,7 @@ describe.runIf(requireRedis())('a cache on real servers', () => {
     expect(await cache.getOrSet('absent', () => 'source')).toBe('source')
   })
 
-  it('keeps no caller waiting whose signal aborts or whose time is over, though it has stalled', async () => {
+  it('rejects a call to a slow server when its signal aborts or its timeout expires', async () => {
     const proxy = await FaultProxy.open(server.port)
     const cache = open(proxy.port, { operationTimeout: 0.4 })
     await cache.set('k', 'cached')
@@ -65,7 +65,7 @@ describe.runIf(requireRedis())('a cache on real servers', () => {
     await expect(cache.getOrSet('k', never, { timeout: 0.01 })).rejects.toMatchObject({ code: 'TIMEOUT' })
   })
 
-  it('does not let every load wait for a server that hangs and that a write needs', async () => {
+  it("doesn't make every getOrSet wait for a hung server that the write quorum needs", async () => {
     const hung = await startRedisServer()
     const nodes = [server.port, hung.port].map((port) => `127.0.0.1:${port}`)
     const cache = open(0, { nodes, quorum: 'strict', operationTimeout: 4 })

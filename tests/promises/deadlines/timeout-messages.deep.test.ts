@@ -1,5 +1,5 @@
 // @vitest-environment-options { "needsSqlite": true }
-/** A timeout says what waited, how long, for which server, and which option sets the limit. */
+/** A timeout message names the operation, how long it waited, the server, and the option that sets the limit. */
 import { expect, it, vi } from 'vitest'
 import { openFile, openRaw, tempPath } from '#kit/clients/cache-files.js'
 import { openCache } from '#kit/clients/open-cache.js'
@@ -19,41 +19,50 @@ async function connect() {
   return { server, cache, address: `127.0.0.1:${server.port}` }
 }
 
-it.runIf(requireRedis())('on a frozen server', async () => {
-  const { server, cache, address } = await connect()
-  stall(server)
-  await Promise.all([
-    expectFacts(cache.get('k'), 'a read', address, 'operationTimeout'),
-    expectFacts(cache.increment('n'), address, 'operationTimeout'),
-    expectFacts(cache.with({ timeout: '100ms' }).has('other'), address),
-    expectFacts(openCache([server], { operationTimeout: '300ms' }).get('k'), address, 'operationTimeout'),
-  ])
-})
+it.runIf(requireRedis())(
+  'a timeout error names the server, the duration, and the option when the server is frozen',
+  async () => {
+    const { server, cache, address } = await connect()
+    stall(server)
+    await Promise.all([
+      expectFacts(cache.get('k'), 'a read', address, 'operationTimeout'),
+      expectFacts(cache.increment('n'), address, 'operationTimeout'),
+      expectFacts(cache.with({ timeout: '100ms' }).has('other'), address),
+      expectFacts(openCache([server], { operationTimeout: '300ms' }).get('k'), address, 'operationTimeout'),
+    ])
+  },
+)
 
-it.runIf(requireRedis())('while writes are paused, also for a read behind an open write', async () => {
-  const { server, cache, address } = await connect()
-  await command(server, 'CLIENT', 'PAUSE', 60_000, 'WRITE')
-  await Promise.all([
-    expectFacts(cache.set('other', 2), 'a write', address, 'operationTimeout'),
-    expectFacts(cache.with({ timeout: '1500ms' }).set('k', 2), address),
-    expectFacts(
-      cache.get('k'),
-      `a read has waited 600 ms for ${address} to answer earlier changes`,
-      'operationTimeout',
-    ),
-  ])
-})
+it.runIf(requireRedis())(
+  'a timeout error names the write, or the read queued behind it, when the server pauses writes',
+  async () => {
+    const { server, cache, address } = await connect()
+    await command(server, 'CLIENT', 'PAUSE', 60_000, 'WRITE')
+    await Promise.all([
+      expectFacts(cache.set('other', 2), 'a write', address, 'operationTimeout'),
+      expectFacts(cache.with({ timeout: '1500ms' }).set('k', 2), address),
+      expectFacts(
+        cache.get('k'),
+        `a read has waited 600 ms for ${address} to answer earlier changes`,
+        'operationTimeout',
+      ),
+    ])
+  },
+)
 
-it.runIf(requireRedis())('for a read whose turn comes just before its deadline', async () => {
-  const { server, cache, address } = await connect()
-  stall(server)
-  await Promise.all([
-    expectFacts(cache.with({ timeout: '450ms' }).set('k', 2), address),
-    expectFacts(cache.get('k'), 'a read has waited', `600 ms for ${address} to answer earlier changes`),
-  ])
-})
+it.runIf(requireRedis())(
+  'a timeout error mentions earlier writes if the read spent most of its time queued behind them',
+  async () => {
+    const { server, cache, address } = await connect()
+    stall(server)
+    await Promise.all([
+      expectFacts(cache.with({ timeout: '450ms' }).set('k', 2), address),
+      expectFacts(cache.get('k'), 'a read has waited', `600 ms for ${address} to answer earlier changes`),
+    ])
+  },
+)
 
-it('on a locked file', async () => {
+it('a timeout error names the file, the duration, and the option when SQLite is locked', async () => {
   const path = tempPath()
   const cache = openFile(path, { operationTimeout: '200ms' })
   await vi.waitFor(() => cache.set('k', 1), 20_000)

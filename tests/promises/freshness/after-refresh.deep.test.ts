@@ -1,5 +1,5 @@
 // @vitest-environment-options { "needsSqlite": true }
-/** Once a refresh has returned, no client reads the value from before it, and no other entry is lost over that. */
+/** Once a refresh (a forced load) returns, no client reads the previous value, and unrelated entries are intact. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Cache, GetOrSetOptions } from '@mtaio/core'
 import { ManualClock } from '@mtaio/core/testing'
@@ -30,7 +30,7 @@ async function expectBystanders(cache: Cache<any>): Promise<void> {
   expect([...(await cache.getMany(BYSTANDERS)).values()]).toEqual(BYSTANDERS.map(() => 'old'))
 }
 
-/** Resolves when the loader has been called, with a function that ends the load and resolves when the refresh has returned. */
+/** Waits until the loader is called. Returns a function that finishes the load and waits for the refresh to return. */
 async function beginRefresh(cache: Cache<any>, key = 'k', options: GetOrSetOptions = {}) {
   const source = deferred()
   const call = cache.getOrSet(key, source.load, { force: true, allowUndefined: true, ttl: '1d', ...options })
@@ -42,7 +42,7 @@ async function beginRefresh(cache: Cache<any>, key = 'k', options: GetOrSetOptio
 }
 
 it.each(cachePairs())(
-  'a refresh that takes six minutes or meets many renewals ends the old value %s',
+  'a forced load leaves no stale value even if it takes six minutes or overlaps 320 touches %s',
   async (_, open) => {
     const clock = new ManualClock()
     const [a, b] = await open({ clock })
@@ -68,7 +68,7 @@ it.each(cachePairs())(
 )
 
 it.each(['new', undefined])(
-  'a refresh with the result %s ends the old value in a file that forgets changes',
+  'a forced load that returns %s leaves no stale value after SQLite trims its change log',
   async (value) => {
     const path = tempPath()
     const [a, b] = [openFile(path, { maxBytes: '1MB' }), openFile(path, { maxBytes: '1MB' })]
@@ -81,7 +81,7 @@ it.each(['new', undefined])(
   },
 )
 
-it('a refresh ends the old value, and no newer one, in a store that refuses it because a later one has begun', async () => {
+it('a forced load that the store rejects as superseded deletes the stale value, but not a newer one', async () => {
   const deliver = async (method: string, send: () => Promise<any>) =>
     method === 'read' ? { ...(await send()), isForced: undefined } : send()
   const path = tempPath()
@@ -115,7 +115,7 @@ describe.runIf(requireRedis())('on Redis', () => {
   const slowSchema = {
     '~standard': { version: 1, validate: (value: unknown) => sleep(value === 'later' ? 5 : 0, { value }) },
   } as const
-  /** Each prepares a call that overtakes a running refresh, and returns what makes that call. */
+  /** Each entry prepares a call that supersedes an in-flight refresh, and returns a function that makes the call. */
   const OVERTAKERS: Record<
     string,
     (cache: Cache<any>, other: Cache<any>) => Promise<(value: string) => Promise<unknown>>
@@ -132,22 +132,25 @@ describe.runIf(requireRedis())('on Redis', () => {
     delete: async (cache) => () => cache.delete('k'),
   }
 
-  it.each(Object.keys(OVERTAKERS))('a refresh waits for %s of its own process that overtakes it', async (name) => {
-    for (const value of ['new', undefined]) {
-      const { near, far, proxy } = await openClients()
-      const end = await beginRefresh(far)
-      const overtake = await OVERTAKERS[name]!(far, near)
-      proxy.delay = 20
-      const overtaking = overtake('later')
-      await turnsOfTheLoop(1)
-      await end(value)
-      expect(await near.get('k')).not.toBe('old')
-      await overtaking
-      await expectBystanders(near)
-    }
-  })
+  it.each(Object.keys(OVERTAKERS))(
+    'a forced load that is superseded by %s on the same client returns only once the old value is gone',
+    async (name) => {
+      for (const value of ['new', undefined]) {
+        const { near, far, proxy } = await openClients()
+        const end = await beginRefresh(far)
+        const overtake = await OVERTAKERS[name]!(far, near)
+        proxy.delay = 20
+        const overtaking = overtake('later')
+        await turnsOfTheLoop(1)
+        await end(value)
+        expect(await near.get('k')).not.toBe('old')
+        await overtaking
+        await expectBystanders(near)
+      }
+    },
+  )
 
-  /** Holds up the value that a refresh sends after it has told the earlier ones to give way. */
+  /** Blocks the value that a refresh sends after it has told the earlier ones to yield. */
   function holdValue(proxy: FaultProxy, namespace: string) {
     const silence = { what: 'silence', direction: 'requests' } as const
     const hold = { isHeld: false, looks: 0, end: () => proxy.end(silence) }
@@ -165,7 +168,7 @@ describe.runIf(requireRedis())('on Redis', () => {
     return hold
   }
 
-  /** Of three refreshes, the second one has told the first to give way, and its value is held up on the line. */
+  /** Starts three refreshes. The second one tells the first to yield, and then the proxy blocks its value. */
   async function holdSecondOfThree() {
     const { near, far, proxy, options } = await openClients()
     const hold = holdValue(proxy, options.namespace)
@@ -179,7 +182,7 @@ describe.runIf(requireRedis())('on Redis', () => {
     return { near, first, third, release }
   }
 
-  it('a refresh that gives way returns when the later value is stored', async () => {
+  it('a forced load that yields to a later one returns only after the later value is stored', async () => {
     const { near, first, third, release } = await holdSecondOfThree()
     const read = first('first').then(() => near.get('k'))
     await Promise.race([read, sleep(50)])
@@ -190,7 +193,7 @@ describe.runIf(requireRedis())('on Redis', () => {
     await expectBystanders(near)
   })
 
-  it('a refresh that gives way to a frozen process deletes the old value, and keeps no later one out', async () => {
+  it('a forced load that yields to a stalled client deletes the old value without blocking later loads', async () => {
     const { near, first, third, release } = await holdSecondOfThree()
     await first('first')
     expect(await near.get('k')).toBeUndefined()
@@ -201,33 +204,33 @@ describe.runIf(requireRedis())('on Redis', () => {
     await expectBystanders(near)
   })
 
-  it('a refresh does not wait for the value of a later one that a tag has kept out', async () => {
+  it("a forced load doesn't wait for a later one whose value was discarded because of deleteByTag", async () => {
     const { near, far, proxy, options } = await openClients()
     const hold = holdValue(proxy, options.namespace)
     const [first, second] = [await beginRefresh(far), await beginRefresh(far, 'k', { tags: ['t'] })]
     const third = await beginRefresh(near)
     proxy.delay = 5
-    // Behind the `add`, both values share one round of the key's queue.
+    // Queued behind the `add`, both values are sent in the same write group.
     const ending = Promise.all([
       far.add('k', 'refused'),
       first('first'),
       turnsOfTheLoop(1).then(() => second('second')),
     ])
     await expect.poll(() => hold.isHeld, { timeout: 20_000 }).toBe(true)
-    // A further start has the first value refused, too.
+    // Starting another refresh makes the server reject the first value too.
     const fourth = await beginRefresh(near)
     await near.deleteByTag('t')
     hold.end()
     await ending
     const afterwards = await near.get('k')
     await Promise.all([third('third'), fourth('fourth')])
-    // A refresh that waits in vain looks 15 times for the later result.
+    // A refresh that waits for a result that never arrives polls 15 times.
     expect(hold.looks).toBeLessThan(10)
     expect([afterwards, await far.get('k')]).toEqual([undefined, 'fourth'])
     await expectBystanders(near)
   })
 
-  it('refreshes that begin without a pause and without waiting for each other store values', async () => {
+  it('a fresh value is cached after each forced load, even when three clients constantly overlap them', async () => {
     const { near, far, proxy, options } = await openClients()
     proxy.delay = 2
     const clients = [far, openCache([proxy], options), openCache([proxy], options)]
@@ -243,7 +246,7 @@ describe.runIf(requireRedis())('on Redis', () => {
     await expectBystanders(near)
   })
 
-  it('a refresh ends the old value if `migrate` switches the format meanwhile', async () => {
+  it('a forced load leaves no stale value if `migrate` switches the format while it runs', async () => {
     const own = await startRedisServer()
     await command(own, 'SET', 'mtaio#//format', 'mixed 1')
     const [a, b] = [openCache([own], { operationTimeout: 60 }), openCache([own], { operationTimeout: 60 })]
@@ -255,7 +258,7 @@ describe.runIf(requireRedis())('on Redis', () => {
     await expectBystanders(b)
   })
 
-  it('refreshes that overlap with those of release 1.3.0 are each stored', async ({ onTestFinished }) => {
+  it('overlapping forced loads by current and 1.3.0 clients each store their value', async ({ onTestFinished }) => {
     const { near, options } = await openClients()
     const { DistributedCache } = (await oldBuild('1.3.0')).distributed
     const old = new DistributedCache({ nodes: [`127.0.0.1:${server.port}`], ...options })
@@ -269,7 +272,7 @@ describe.runIf(requireRedis())('on Redis', () => {
     await expectBystanders(old)
   }, 300_000)
 
-  it('a refresh that overlaps none takes three commands', async () => {
+  it('a forced load takes three commands if no other load overlaps it', async () => {
     const log = await logCommands(server)
     const cache = openCache([log], { namespace: 'alone', operationTimeout: 60 })
     await populate(cache, ['counted'])

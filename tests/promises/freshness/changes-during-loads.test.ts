@@ -1,5 +1,5 @@
 // @vitest-environment-options { "needsSqlite": true }
-/** A change keeps out the loads that have read their source before it, and no others. */
+/** A write or invalidation discards the results of loads that read their source before it, and no others. */
 import { type Cache, type GetOrSetOptions, TTLCache } from '@mtaio/core'
 import { ManualClock } from '@mtaio/core/testing'
 import { describe, expect, it } from 'vitest'
@@ -7,7 +7,7 @@ import { openFile, tempPath } from '#kit/clients/cache-files.js'
 import { openCache } from '#kit/clients/open-cache.js'
 import { startNodes } from '#kit/servers/started-nodes.js'
 
-/** Lets a loader name its tags and return its value. Resolves with the result of `getOrSet`. */
+/** Lets a loader set its tags and return its value. Resolves with the result of `getOrSet`. */
 type FinishLoad = (value: string, tags?: string[]) => Promise<unknown>
 
 /** Resolves once the loader runs. */
@@ -34,7 +34,7 @@ describe.each<[string, () => Promise<Cache<unknown>>]>([
   ['in a file', async () => openFile(tempPath())],
   ['on a server', async () => openCache(await startNodes(1), { operationTimeout: 20 })],
 ])('%s', (_, open) => {
-  it('deleteByPrefix keeps out the load of a key with that prefix, and of no other key', async () => {
+  it('deleteByPrefix prevents in-flight loads from being cached only if their keys match', async () => {
     const cache = await open()
     const finishUser = await beginLoad(cache, 'user:7')
     const finishPost = await beginLoad(cache, 'post:7')
@@ -43,7 +43,7 @@ describe.each<[string, () => Promise<Cache<unknown>>]>([
     expect([await cache.get('user:7'), await cache.get('post:7')]).toEqual([undefined, 'kept'])
   })
 
-  it('a second deletion keeps out the second load while the first load still runs', async () => {
+  it('neither of two overlapping loads is cached if the key is deleted after each one starts', async () => {
     const cache = await open()
     const finishFirst = await beginLoad(cache, 'price')
     await cache.delete('price')
@@ -54,7 +54,7 @@ describe.each<[string, () => Promise<Cache<unknown>>]>([
     expect(await cache.get('price')).toBeUndefined()
   })
 
-  it('a load that names its tags at its end is stored after an invalidation has kept out another load', async () => {
+  it('deleteByTag prevents an in-flight load from being cached only if its loader later sets that tag', async () => {
     const cache = await open()
     const finishUser = await beginLoad(cache, 'user')
     const finishPost = await beginLoad(cache, 'post')
@@ -64,7 +64,7 @@ describe.each<[string, () => Promise<Cache<unknown>>]>([
     expect([await cache.get('user'), await cache.get('post')]).toEqual([undefined, 'kept'])
   })
 
-  it('a forced load removes the old value if an invalidation keeps the new value out', async () => {
+  it('a forced load removes the old value if deleteByTag prevents the new one from being cached', async () => {
     const cache = await open()
     await cache.set('price', 'older')
     const finish = await beginLoad(cache, 'price', { force: true })
@@ -73,7 +73,7 @@ describe.each<[string, () => Promise<Cache<unknown>>]>([
     expect(await cache.get('price')).toBeUndefined()
   })
 
-  it('a forced load that finds nothing removes the old value, also if it was renewed meanwhile', async () => {
+  it('a forced load that returns undefined removes the old value, even if it was touched meanwhile', async () => {
     const cache = await open()
     await cache.setMany({ price: 'old', name: 'kept' }, { ttl: '1m' })
     const load = async (): Promise<undefined> => {
@@ -83,7 +83,7 @@ describe.each<[string, () => Promise<Cache<unknown>>]>([
     expect([await cache.get('price'), await cache.get('name')]).toEqual([undefined, 'kept'])
   })
 
-  it('the value of a forced load is a conflict for a transaction that has read the key during that load', async () => {
+  it('a transaction fails with CONFLICT if a forced load replaces a value that it read', async () => {
     const cache = await open()
     await cache.set('price', 'old')
     const finish = await beginLoad(cache, 'price', { force: true })
@@ -95,18 +95,18 @@ describe.each<[string, () => Promise<Cache<unknown>>]>([
   })
 })
 
-it("another client's last invalidation before a load does not keep out that load if it names the tag at its end", async () => {
+it('a load that calls setTags is cached if another client invalidated that tag before it started', async () => {
   const nodes = await startNodes(1)
   const [cache, other] = [openCache(nodes, { operationTimeout: 20 }), openCache(nodes, { operationTimeout: 20 })]
   await other.deleteByTag('users')
   const finish = await beginLoad(cache, 'user')
-  // The server refuses the write after any invalidation in the namespace, and the client then judges each marker.
+  // The server rejects the write after any invalidation in the namespace, and the client then checks each marker.
   await other.deleteByPrefix('post:')
   await finish('kept', ['users'])
   expect(await cache.get('user')).toBe('kept')
 })
 
-it('a tag of the entry that a forced load replaces keeps out that load, also after the entry has expired', async () => {
+it("a forced load isn't cached if the old entry's tag is invalidated, even after that entry expires", async () => {
   const clock = new ManualClock()
   const cache = new TTLCache({ clock })
   await cache.set('price', 'first', { ttl: '1s', tags: ['prices'] })

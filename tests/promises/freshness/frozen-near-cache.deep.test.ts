@@ -25,8 +25,8 @@ const readerOf = (library: string, port: number) => `
   await read()
   process.stdin.on('data', read).on('end', () => process.exit())`
 
-describe.runIf(requireRedis())('processes with a near cache that are frozen', () => {
-  it('are dropped by the server before it evicts, and read fresh values afterwards', async () => {
+describe.runIf(requireRedis())('frozen processes with a near cache', () => {
+  it('are disconnected before their buffers cause evictions, and read fresh values after resuming', async () => {
     // A sixteenth of the default limit for subscribers, so that a sixteenth of the writes reaches it.
     const limits = ['--client-output-buffer-limit', 'pubsub', '2mb', '0', '0', '--maxmemory', '48mb']
     const server = await startRedisServer({ args: [...IN_MEMORY, ...limits, '--maxmemory-policy', 'allkeys-lru'] })
@@ -53,7 +53,7 @@ describe.runIf(requireRedis())('processes with a near cache that are frozen', ()
     expect(textOf(await command(server, 'CLIENT', 'LIST'))).not.toMatch(/ flags=\w*t/)
 
     const lines = nextLines()
-    // A near cache may serve an old value for two seconds after its last check.
+    // A near cache may serve a stale value for two seconds after its last check.
     await new Promise((resolve) => setTimeout(resolve, 2000))
     for (const reader of readers) {
       reader.kill('SIGCONT')

@@ -1,4 +1,4 @@
-/** On independent servers, a change holds whoever exits and however long it takes. */
+/** On standalone servers, a write stays in effect no matter which client exits or how long an outage lasts. */
 import { describe, expect, it } from 'vitest'
 import { logCommands } from '#kit/clients/command-log.js'
 import { openCache } from '#kit/clients/open-cache.js'
@@ -37,7 +37,7 @@ async function countsOf(cache: Pick<Cache, 'getMany'>, keys = KEYS): Promise<Rec
   return counts
 }
 
-/** Servers behind lines that can be cut. A server that is cut off goes on running. */
+/** Puts servers behind proxies that can cut them off. A server keeps running while it's cut off. */
 async function deploy(servers: number | readonly Server[], options: Options = {}) {
   const started =
     typeof servers === 'number' ? await Promise.all(Array.from({ length: servers }, () => startRedisServer())) : servers
@@ -58,12 +58,12 @@ async function deploy(servers: number | readonly Server[], options: Options = {}
     lines,
     errors,
     open,
-    /** A short-lived process. */
+    /** Runs `work` with a new client and then closes it, like a short-lived process. */
     async visit<R>(work: (cache: Cache) => Promise<R>): Promise<R> {
       const cache = open()
       return work(cache).finally(() => cache.close())
     },
-    /** Returns what ends the fault. With `'silence'` packets are lost, and otherwise connections are reset. */
+    /** Returns a function that ends the failure. `'silence'` drops packets, and `'cut'` resets connections. */
     cutOff(index: number, how: 'cut' | 'silence' = 'cut'): () => void {
       const line = lines[index]!
       const fault = { what: 'cut' } as const
@@ -105,31 +105,34 @@ async function fill(cache: Cache): Promise<void> {
   await cache.setMany(all(OTHERS, 'kept'), '1d')
 }
 
-describe.runIf(requireRedis())('after a short-lived writer has missed a server', () => {
+describe.runIf(requireRedis())('after a server misses writes from a client that then exits', () => {
   describe.each([
     ['two servers', 2, {}, 'cut'],
     ['a strict majority', 3, MAJORITY, 'silence'],
   ] as const)('%s', (_, count, options, how) => {
-    it.each(Object.keys(CHANGES))('%s holds, also when its tombstones have gone', async (name) => {
-      const { visit, open, cutOff, passMinutes, settle } = await deploy(count, options)
-      await visit(fill)
-      const heal = cutOff(0, how)
-      await visit(CHANGES[name]!)
-      await passMinutes()
-      heal()
+    it.each(Object.keys(CHANGES))(
+      "old values don't reappear after %s, even once the tombstones expire",
+      async (name) => {
+        const { visit, open, cutOff, passMinutes, settle } = await deploy(count, options)
+        await visit(fill)
+        const heal = cutOff(0, how)
+        await visit(CHANGES[name]!)
+        await passMinutes()
+        heal()
 
-      const reader = open()
-      const others = { [name === 'clear' ? 'undefined' : 'kept']: OTHERS.length }
-      expect([await countsOf(reader), await countsOf(reader, OTHERS)]).toEqual([{ undefined: 300 }, others])
-      // Afterwards the server that was away can do without the last one.
-      await settle(reader)
-      cutOff(count - 1)
-      const later = open()
-      expect([await countsOf(later), await countsOf(later, OTHERS)]).toEqual([{ undefined: 300 }, others])
-    })
+        const reader = open()
+        const others = { [name === 'clear' ? 'undefined' : 'kept']: OTHERS.length }
+        expect([await countsOf(reader), await countsOf(reader, OTHERS)]).toEqual([{ undefined: 300 }, others])
+        // After the repair, the recovered server must give the same results without the last server.
+        await settle(reader)
+        cutOff(count - 1)
+        const later = open()
+        expect([await countsOf(later), await countsOf(later, OTHERS)]).toEqual([{ undefined: 300 }, others])
+      },
+    )
   })
 
-  it('new values are read at once, and the server gets them without a read', async () => {
+  it('clients read the new values immediately, and the server is repaired even for unread keys', async () => {
     const { servers, errors, visit, open, cutOff, settle } = await deploy(2)
     await visit(fill)
     const heal = cutOff(0)
@@ -144,7 +147,7 @@ describe.runIf(requireRedis())('after a short-lived writer has missed a server',
     expect(await countsOf(open())).toEqual({ new: 300 })
   })
 
-  it('a process that is killed has left the note, too, even on a full server', async () => {
+  it('deletes stay in effect even if the writer was killed and the other server was full', async () => {
     const { servers, lines, visit, open, cutOff, settle } = await deploy(2)
     await visit(fill)
     await fillMemory(servers[1]!)
@@ -165,7 +168,7 @@ describe.runIf(requireRedis())('after a short-lived writer has missed a server',
     expect([await countsOf(open()), await countsOf(open(), OTHERS)]).toEqual([{ undefined: 300 }, { kept: 100 }])
   })
 
-  it('two blips in a row, each with a writer that exits, lose no other entry', async () => {
+  it('writes and unrelated entries survive if the same then happens to the other server', async () => {
     const { visit, open, cutOff, passMinutes, settle } = await deploy(2)
     await visit(fill)
     let heal = cutOff(0)
@@ -185,7 +188,7 @@ describe.runIf(requireRedis())('after a short-lived writer has missed a server',
     ])
   })
 
-  it('processes that each make one call and close bring the server up to date', async () => {
+  it('short-lived clients that each make one call eventually repair the server', async () => {
     const { visit, cutOff, passMinutes, isSettled } = await deploy(2)
     const more = namesOf('more ', 600)
     await visit(fill)
@@ -203,7 +206,7 @@ describe.runIf(requireRedis())('after a short-lived writer has missed a server',
     ])
   })
 
-  it('a counter that was deleted starts anew', async () => {
+  it('a deleted counter restarts from zero', async () => {
     const { visit, cutOff, passMinutes } = await deploy(2)
     const counters = KEYS.slice(0, 20)
     const increment = (cache: Cache) => Promise.all(counters.map((key) => cache.increment(key)))
@@ -215,7 +218,7 @@ describe.runIf(requireRedis())('after a short-lived writer has missed a server',
     expect(await visit(increment)).toEqual(counters.map(() => 1))
   })
 
-  it('with one copy, the old values are gone, the new ones move home, and loads are cached', async () => {
+  it('with replicationFactor 1, old values are gone, new ones move to their owner, and loads are cached', async () => {
     const { visit, open, cutOff, settle } = await deploy(2, { replicationFactor: 1 })
     await visit(fill)
     const heal = cutOff(0)
@@ -233,7 +236,7 @@ describe.runIf(requireRedis())('after a short-lived writer has missed a server',
     expect(await countsOf(reader)).toEqual({ loaded: 20, undefined: 130, new: 150 })
   })
 
-  it('clients and embedded servers of 1.2.0 work beside it, and profit from the catch-up', async () => {
+  it('anti-entropy repair works on 1.2.0 embedded servers, and a 1.2.0 client sees the deletes', async () => {
     const release = await oldBuild('1.2.0')
     const { CacheNode } = await release.load('@mtaio/distributed/node')
     const nodes = [new CacheNode({ port: 0 }), new CacheNode({ port: 0 })]
@@ -253,7 +256,7 @@ describe.runIf(requireRedis())('after a short-lived writer has missed a server',
   })
 })
 
-describe.runIf(requireRedis())('a change of the list of servers while a note stands', () => {
+describe.runIf(requireRedis())('changing the server list while a server still has missed deletes', () => {
   const addressOf = ({ port }: Server) => `127.0.0.1:${port}`
 
   it.each([
@@ -261,7 +264,7 @@ describe.runIf(requireRedis())('a change of the list of servers while a note sta
     ['removeNode', 'catch-up'],
     ['addNode', 'repair'],
     ['addNode', 'catch-up'],
-  ] as const)('brings no deleted value back: %s, and the %s comes first', async (change, first) => {
+  ] as const)("doesn't resurrect deleted values (%s, with %s running first)", async (change, first) => {
     const { lines, visit, open, cutOff, passMinutes, settle } = await deploy(3)
     await visit(fill)
     const heal = cutOff(0)
@@ -279,12 +282,12 @@ describe.runIf(requireRedis())('a change of the list of servers while a note sta
   })
 })
 
-describe.runIf(requireRedis())('stand-ins', () => {
+describe.runIf(requireRedis())('fallback servers', () => {
   it.each([
     ['three servers and a writer that exits', 3, {}, 0],
     ['three servers and a queue that overflows', 3, {}, MAX_MISSED_WRITES],
     ['three copies on five servers', 5, { replicationFactor: 3 }, 0],
-  ] as const)('bring no deleted value back: %s', async (_, count, options, more) => {
+  ] as const)("don't resurrect deleted values: %s", async (_, count, options, more) => {
     const { visit, cutOff, passMinutes, settle } = await deploy(count, options)
     const heal = cutOff(0)
     await visit(async (cache) => {
@@ -293,7 +296,7 @@ describe.runIf(requireRedis())('stand-ins', () => {
     })
     await passMinutes()
     heal()
-    // A client that goes on refilling the server could have a copy under way for all of the minutes that are skipped.
+    // A client that's still resyncing the server could have a write in flight throughout the skipped minutes.
     await visit(settle)
     await visit(CHANGES.delete!)
     await passMinutes()
@@ -303,29 +306,32 @@ describe.runIf(requireRedis())('stand-ins', () => {
     expect(await visit(countsOf)).toEqual({ undefined: 300 })
   })
 
-  it.each(['set', 'load'])('do not serve what they got by a %s in an earlier outage', async (how) => {
-    const { servers, visit, cutOff } = await deploy(2, { replicationFactor: 1 })
-    const heal = cutOff(0)
-    await visit((cache) =>
-      Promise.all(
-        KEYS.map((key) =>
-          how === 'set' ? cache.set(key, 'old', '1d') : cache.getOrSet(key, () => 'old', { ttl: '1d' }),
+  it.each(['set', 'load'])(
+    "don't serve stale values that a %s stored on them during an earlier outage",
+    async (how) => {
+      const { servers, visit, cutOff } = await deploy(2, { replicationFactor: 1 })
+      const heal = cutOff(0)
+      await visit((cache) =>
+        Promise.all(
+          KEYS.map((key) =>
+            how === 'set' ? cache.set(key, 'old', '1d') : cache.getOrSet(key, () => 'old', { ttl: '1d' }),
+          ),
         ),
-      ),
-    )
-    expect(await visit(countsOf)).toEqual({ old: 300 })
-    const ttls = await Promise.all(KEYS.map((key) => command(servers[1]!, 'TTL', `mtaio:${key}`)))
-    expect(ttls.filter((ttl) => Number(ttl) < 300).length).toBeGreaterThan(100)
-    heal()
-    await visit((cache) => cache.setMany(all(KEYS, 'new'), '1d'))
+      )
+      expect(await visit(countsOf)).toEqual({ old: 300 })
+      const ttls = await Promise.all(KEYS.map((key) => command(servers[1]!, 'TTL', `mtaio:${key}`)))
+      expect(ttls.filter((ttl) => Number(ttl) < 300).length).toBeGreaterThan(100)
+      heal()
+      await visit((cache) => cache.setMany(all(KEYS, 'new'), '1d'))
 
-    cutOff(0)
-    expect(await visit(countsOf)).not.toHaveProperty('old')
-  })
+      cutOff(0)
+      expect(await visit(countsOf)).not.toHaveProperty('old')
+    },
+  )
 })
 
-describe.runIf(requireRedis())('under clients that keep running', () => {
-  it('a deletion that one server cannot save holds for other clients and near caches, and is reported', async () => {
+describe.runIf(requireRedis())('standalone servers with long-running clients', () => {
+  it('a delete that one server rejects with MISCONF emits an error, but takes effect for all clients', async () => {
     const folder = temporaryFolder()
     const servers = [await startRedisServer({ args: [...IN_MEMORY, '--dir', folder] }), await startRedisServer()]
     const { open, errors } = await deploy(servers)
@@ -341,7 +347,7 @@ describe.runIf(requireRedis())('under clients that keep running', () => {
     expect(await countsOf(reader, OTHERS)).toEqual({ kept: 100 })
   })
 
-  it('a blip ends with the delivery of the queue, and costs no walk', async () => {
+  it('the retry queue repairs a brief outage without errors or the loss of other entries', async () => {
     const { open, cutOff, settle, errors } = await deploy(2, { replicationFactor: 1 })
     const [writer, reader] = [open(), open()]
     await fill(writer)
@@ -353,7 +359,7 @@ describe.runIf(requireRedis())('under clients that keep running', () => {
     expect(errors).toEqual([])
   })
 
-  it('a far server that always lacks the latest changes does not look like one long fault', async () => {
+  it("a high-latency replica's constant lag is recorded as many short gaps, not one long outage", async () => {
     const { servers, lines, open } = await deploy(3, MAJORITY)
     lines[0]!.delay = 150
     const writer = open()
@@ -367,7 +373,7 @@ describe.runIf(requireRedis())('under clients that keep running', () => {
     })
   })
 
-  it('every client reads an increment that has completed', async () => {
+  it('every client reads the new value as soon as an increment returns', async () => {
     const { open, lines } = await deploy(2)
     for (const line of lines) line.delay = 1
     const clients = [open(), open()]
@@ -384,16 +390,19 @@ describe.runIf(requireRedis())('under clients that keep running', () => {
     expect(behind).toEqual(behind.map(() => 0))
   })
 
-  it.each([1, 2])('%i healthy servers get no note, and at most a poll per second', async (count) => {
-    const logs = await Promise.all(Array.from({ length: count }, async () => logCommands(await startRedisServer())))
-    const cache = openCache(logs, { operationTimeout: 20 })
-    const began = performance.now()
-    for (let round = 0; round < 200; round++) await Promise.all([cache.set('a', round), cache.get('b')])
-    const seconds = Math.ceil((performance.now() - began) / 1000)
-    for (const { commands } of logs) {
-      const aboutNotes = commands.filter((words) => words.some((word) => word.includes('{notes}')))
-      expect(new Set(aboutNotes.map(([name]) => name))).toEqual(new Set(count === 1 ? [] : ['MGET']))
-      expect(aboutNotes.length).toBeLessThanOrEqual(seconds)
-    }
-  })
+  it.each([1, 2])(
+    'with %i healthy servers, missed-write notes are never written, and polled at most once a second',
+    async (count) => {
+      const logs = await Promise.all(Array.from({ length: count }, async () => logCommands(await startRedisServer())))
+      const cache = openCache(logs, { operationTimeout: 20 })
+      const began = performance.now()
+      for (let round = 0; round < 200; round++) await Promise.all([cache.set('a', round), cache.get('b')])
+      const seconds = Math.ceil((performance.now() - began) / 1000)
+      for (const { commands } of logs) {
+        const aboutNotes = commands.filter((words) => words.some((word) => word.includes('{notes}')))
+        expect(new Set(aboutNotes.map(([name]) => name))).toEqual(new Set(count === 1 ? [] : ['MGET']))
+        expect(aboutNotes.length).toBeLessThanOrEqual(seconds)
+      }
+    },
+  )
 })

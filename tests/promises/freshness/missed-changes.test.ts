@@ -3,7 +3,7 @@ import { openCache } from '#kit/clients/open-cache.js'
 import { FaultProxy } from '#kit/faults/fault-proxy.js'
 import { startNodes } from '#kit/servers/started-nodes.js'
 
-it('a deletion holds although a server has missed it, and its process has exited', async () => {
+it("deleted entries don't reappear when a replica missed the delete and the writer has exited", async () => {
   const [first, second] = await startNodes(2)
   const line = await FaultProxy.open(first!.port)
   const keys = Array.from({ length: 30 }, (_, index) => `key ${index}`)

@@ -1,6 +1,6 @@
 /**
- * Three clients take turns at random calls, beside the reference cache, while keys vanish from the servers. Each answer must be
- * the reference's. Only an entry whose own key or marker has vanished may be missing instead.
+ * Three clients take turns making random calls while keys vanish from the servers. Every result must match the
+ * reference cache's, except that an entry may be missing if its own key or marker has vanished.
  */
 
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -21,7 +21,7 @@ const PATHS = [[], ['n'], ['n', 'm'], ['other']]
 const KEYS = ['a:1', 'a:2', 'b:1', 'b:2', 'c']
 const TAGS = ['x', 'y', 'z']
 const STEPS = 250
-/** The margin of the fence in ms, and half as much again for the clients' estimates of the servers' time. */
+/** The fence's margin in ms, plus 50% for errors in the clients' estimates of server time. */
 const MARGIN = 1.5 * UNCERTAINTY
 
 type Server = { readonly port: number }
@@ -30,9 +30,9 @@ type Server = { readonly port: number }
 interface Place {
   readonly path: string[]
   readonly key: string
-  /** A key of the servers that it depends on has vanished since it was written. */
+  /** Whether a server key that the entry depends on has vanished since the entry was written. */
   mayBeLost: boolean
-  /** Ends its load that is under way. */
+  /** Finishes the key's in-flight load. */
   finishLoad?: (() => Promise<void>) | undefined
 }
 
@@ -62,7 +62,7 @@ class Run {
 
   async play() {
     for (let step = 0; step < STEPS; step++) {
-      // Near caches hear of all that has happened.
+      // Let all pending invalidations reach the near caches.
       if (this.options.nearCache) await Promise.all(this.#clients.map((client) => client.start()))
       await this.#step(this.#pick(this.#places))
     }
@@ -116,9 +116,9 @@ class Run {
   }
 
   /**
-   * A load may read from the replica that has lost an invalidation. The other replica can then order the two only by their times, and
-   * may refuse a load within its margin. A later load must be stored. The times come from the servers, so no clock can be injected.
-   * `invalidation/lost-marker.deep.test.ts` has the loads that do not wait.
+   * A load may read from the replica that lost an invalidation. The other replica can then only order the two by time,
+   * and may reject a load within its margin. A later load must be stored. The times come from the servers, so no clock
+   * can be injected. See `invalidation/lost-marker.deep.test.ts` for loads that don't wait.
    */
   async #outwaitLostInvalidations(place: Place, tags: string[]) {
     if ((this.options.replicationFactor ?? 1) === 1) return
@@ -128,7 +128,7 @@ class Run {
     }
   }
 
-  /** Starts a load that stays under way while other calls are made. */
+  /** Starts a load that stays in flight while other calls are made. */
   async #beginLoad(place: Place, value: number, tags: string[]) {
     await this.#acceptLoss(place)
     const reference = within(this.#reference, place)
@@ -150,7 +150,7 @@ class Run {
       this.log.push(`/${place.path.join('/')} ${place.key} has loaded ${value}`)
       place.finishLoad = undefined
       for (const end of ends) expect(await end()).toBe(value)
-      // What has vanished may have been all that said so of a deletion, and then the load is stored.
+      // The vanished key may have been the only record of a delete, in which case the load is stored.
       if (place.mayBeLost) await this.#deleteInBoth(place)
     }
   }
@@ -178,7 +178,7 @@ class Run {
     }
   }
 
-  /** Brings the reference into line where a loss has caused a miss. */
+  /** Deletes the entry from the reference cache too if a vanished key has caused a miss. */
   async #acceptLoss(place: Place) {
     if (!place.mayBeLost || !(await within(this.#reference, place).has(place.key))) return
     const client = this.#pick(this.#clients).with({ consistency: 'one' })
@@ -198,7 +198,7 @@ class Run {
   }
 }
 
-/** The namespace as the keys on the servers spell it. */
+/** Returns the namespace as it appears in the servers' keys. */
 function pathOf({ path }: Place): string {
   return path.map((each) => `/${each}`).join('')
 }
@@ -209,24 +209,27 @@ function within(cache: Cache, { path }: Place): Cache {
 
 const threeServers = () => Promise.all([startRedisServer(), startRedisServer(), startRedisServer()])
 
-describe.runIf(requireRedis())('while keys vanish, several clients answer as the reference does', () => {
-  it.each([
-    ['on one server', 30, async () => [await startRedisServer()], {}],
-    ['on one server, with near caches', 10, async () => [await startRedisServer()], { nearCache: true }],
-    ['on three servers with two copies', 30, threeServers, { replicationFactor: 2 }],
-    ['on a Redis Cluster', 4, async () => (await startRedisCluster({ replicas: false })).masters, {}],
-  ])('%s', async (_, count, start, options) => {
-    const servers = await start()
-    const first = Number(process.env.MTAIO_SEED ?? 1)
-    const total = { hits: 0, lost: 0 }
-    for (const seed of drawnCases(count, 2).map((index) => first + index)) {
-      const run = new Run(seed, servers, options)
-      await run.play().catch((cause) => {
-        throw new Error(`seed ${seed}: ${cause.message}\n${run.log.join('\n')}`, { cause })
-      })
-      total.hits += run.counts.hits
-      total.lost += run.counts.lost
-    }
-    expect(total.hits).toBeGreaterThan(total.lost)
-  })
-})
+describe.runIf(requireRedis())(
+  'random calls by three clients match the reference cache while servers lose random keys',
+  () => {
+    it.each([
+      ['on one server', 30, async () => [await startRedisServer()], {}],
+      ['on one server, with near caches', 10, async () => [await startRedisServer()], { nearCache: true }],
+      ['on three servers with two copies', 30, threeServers, { replicationFactor: 2 }],
+      ['on a Redis Cluster', 4, async () => (await startRedisCluster({ replicas: false })).masters, {}],
+    ])('%s', async (_, count, start, options) => {
+      const servers = await start()
+      const first = Number(process.env.MTAIO_SEED ?? 1)
+      const total = { hits: 0, lost: 0 }
+      for (const seed of drawnCases(count, 2).map((index) => first + index)) {
+        const run = new Run(seed, servers, options)
+        await run.play().catch((cause) => {
+          throw new Error(`seed ${seed}: ${cause.message}\n${run.log.join('\n')}`, { cause })
+        })
+        total.hits += run.counts.hits
+        total.lost += run.counts.lost
+      }
+      expect(total.hits).toBeGreaterThan(total.lost)
+    })
+  },
+)

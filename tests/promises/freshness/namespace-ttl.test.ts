@@ -80,7 +80,7 @@ describe.each(BACKENDS)("a namespace's defaultTtl in %s", (backend, urlOf) => {
     }
   })
 
-  it("doesn't affect the parent or another handle, and yields to a nested namespace's own", async () => {
+  it("doesn't affect the parent or another handle, and a nested namespace can override it", async () => {
     const cache = await open()
     const users = cache.namespace('users', OPTIONS)
     const others = [cache, cache.namespace('users'), users.namespace('admins', { defaultTtl: Infinity })]

@@ -5,7 +5,7 @@ import { type CacheStore, StoreCache } from '@mtaio/distributed'
 import { expect, it, onTestFinished } from 'vitest'
 import { openFile, storeOf, tempPath } from '#kit/clients/cache-files.js'
 
-/** Opens a near cache that hears of no more changes after `holdReports`, as behind a slow subscription. */
+/** Opens a near cache that stops receiving invalidations after `holdReports`, as if its subscription were slow. */
 function openNearCache(path: string, clock: ManualClock) {
   const inner = storeOf(openFile(path, { clock }))
   let isHeld = false
@@ -31,7 +31,7 @@ function openNearCache(path: string, clock: ManualClock) {
   return { near, holdReports }
 }
 
-it('the holder of a lock reads what the last holder wrote, though the near cache has not heard of it', async () => {
+it("a read inside withLock sees the previous holder's write even if the near cache is stale", async () => {
   const [path, clock] = [tempPath(), new ManualClock()]
   const other = openFile(path, { clock })
   const { near, holdReports } = openNearCache(path, clock)

@@ -1,4 +1,4 @@
-/** Forced loads of several clients that race for one key over a slow line. */
+/** Several clients race to force-load one key over a slow connection. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { expect, it } from 'vitest'
 import { openCache } from '#kit/clients/open-cache.js'
@@ -7,7 +7,7 @@ import { closeAfterTest, requireRedis, startRedisServer } from '#kit/servers/red
 import { seededRandom } from '../../../packages/policies/src/testing/seeded-random.js'
 
 it.runIf(requireRedis())(
-  'a read after a refresh is no older than the source was at its call',
+  'when six clients race to force-load a key, a read after each load is at least as fresh as that load',
   async () => {
     const server = await startRedisServer()
     closeAfterTest(() => server.stop())

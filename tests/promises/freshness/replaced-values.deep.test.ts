@@ -4,10 +4,10 @@ import { namespaces, open, redis, server, useSharedServer } from '#kit/servers/s
 import { isTombstone, VERSION_AT } from '../../../packages/distributed/src/redis/format/envelope.js'
 import { compareVersions } from '../../../packages/distributed/src/redis/format/version.js'
 
-describe.runIf(requireRedis())('a cache on real servers', () => {
+describe.runIf(requireRedis())('a cache on Redis', () => {
   useSharedServer()
 
-  it('commits a transaction with a tag that another client has invalidated', async () => {
+  it('commits a transaction that uses a tag that another client invalidated earlier', async () => {
     const [cache, other] = [open(), open()]
     await other.deleteByTag('t')
     await cache.transaction(async (txn) => {
@@ -17,8 +17,8 @@ describe.runIf(requireRedis())('a cache on real servers', () => {
     expect(await other.get('{k}')).toBe(1)
   })
 
-  describe('whose clients have wrong clocks', () => {
-    /** A client on a machine whose date is off. */
+  describe('with clock skew between clients', () => {
+    /** Opens a client whose system clock is off by `ahead` ms. */
     const openAt = (ahead: number) => {
       const now = Date.now.bind(Date)
       const spy = vi.spyOn(Date, 'now').mockImplementation(() => now() + ahead)
@@ -30,7 +30,7 @@ describe.runIf(requireRedis())('a cache on real servers', () => {
     it.each([
       ['an hour ahead', 3_600_000],
       ['six minutes behind', -360_000],
-    ])('works for all, with one client %s', async (_name, ahead) => {
+    ])('keeps writes, TTLs, and invalidations correct when one client is %s', async (_name, ahead) => {
       const [wrong, right] = [openAt(ahead), open()]
       for (const [writer, other] of [
         [wrong, right],
@@ -50,7 +50,7 @@ describe.runIf(requireRedis())('a cache on real servers', () => {
       }
     })
 
-    it('gives servers a duration as the TTL', async () => {
+    it('sets the correct TTL on the server when the client is an hour ahead', async () => {
       await openAt(3_600_000).set('k', 1, 120)
       const left = await redis.pttl(`test${namespaces}:k`)
       expect(left).toBeGreaterThan(110_000)
@@ -58,7 +58,7 @@ describe.runIf(requireRedis())('a cache on real servers', () => {
     })
   })
 
-  it('returns no replaced value from a server that had no memory for the new one', async () => {
+  it("doesn't return a stale value from a replica that had no memory for the new one", async () => {
     const second = await startRedisServer()
     const nodes = [`127.0.0.1:${server.port}`, `127.0.0.1:${second.port}`]
     const [cache, reader] = [open(server.port, { nodes }), open(server.port, { nodes })]
@@ -70,7 +70,7 @@ describe.runIf(requireRedis())('a cache on real servers', () => {
     for (const key of keys) expect(await reader.get(key)).toBe('longer')
   })
 
-  it('returns no replaced value from a server that took no writes for a while', async () => {
+  it("doesn't return a stale value from a replica that temporarily rejected writes", async () => {
     const second = await startRedisServer()
     const nodes = [`127.0.0.1:${server.port}`, `127.0.0.1:${second.port}`]
     const [cache, reader] = [open(server.port, { nodes }), open(server.port, { nodes })]
@@ -87,7 +87,7 @@ describe.runIf(requireRedis())('a cache on real servers', () => {
     for (const key of keys) expect(await reader.get(key)).toBe('new')
   })
 
-  it('still knows of a deletion where a loaded value was stored and taken back', async () => {
+  it('leaves a tombstone for a deleted key when a loaded value is rolled back on one replica', async () => {
     const other = await startRedisServer()
     const nodes = [`127.0.0.1:${server.port}`, `127.0.0.1:${other.port}`]
     const [cache, another] = [open(0, { nodes }), open(0, { nodes })]
@@ -98,11 +98,11 @@ describe.runIf(requireRedis())('a cache on real servers', () => {
       const markers = await redis.keys('*#//spa*')
       const before = await redis.mgetBuffer(markers)
       await another.deleteByPrefix('k')
-      // This server has missed that: it takes the loaded value, and the other one refuses it.
+      // Make this server miss the invalidation, so that it accepts the loaded value while the other one rejects it.
       await redis.mset(new Map(markers.map((key, i) => [key, before[i]!])))
       return 'loaded'
     })
-    // Older values may still be on their way there.
+    // The tombstone is needed because older values may still be in flight to this server.
     await vi.waitFor(async () => {
       const record = (await redis.getBuffer(`test${namespaces}:k`))!
       expect(isTombstone(record)).toBe(true)

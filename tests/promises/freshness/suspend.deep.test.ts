@@ -33,8 +33,8 @@ async function beginLoad(cache: DistributedCache<unknown>, options = {}) {
   return { finish }
 }
 
-describe.runIf(requireRedis())('after a suspend of the machine', () => {
-  it('an entry gets its whole TTL, and a lock goes to one process', async () => {
+describe.runIf(requireRedis())('after the machine resumes from sleep', () => {
+  it("entries written with set and add aren't treated as already expired by another client", async () => {
     const { machine, cache, open } = await setUp()
     machine.suspend(25)
     expect(await Promise.all([cache.add('lock', 'first', '20s'), cache.set('k', 'v', '20s')])).toContain(true)
@@ -42,7 +42,7 @@ describe.runIf(requireRedis())('after a suspend of the machine', () => {
     expect([await other.get('k'), await other.add('lock', 'second', '20s')]).toEqual(['v', false])
   })
 
-  it('an entry that has expired meanwhile is a miss, also if the connection was forgotten', async () => {
+  it('an entry that expired during sleep is a miss, even if the connection was silently dropped', async () => {
     const { machine, cache, line } = await setUp()
     await cache.set('k', 'v', '20s')
     machine.suspend(25)
@@ -50,14 +50,14 @@ describe.runIf(requireRedis())('after a suspend of the machine', () => {
     expect([await cache.get('k'), await cache.get('warm')]).toEqual([undefined, 'up'])
   })
 
-  it('the first call stores an entry until its expiresAt', async () => {
+  it('the first set converts expiresAt to the correct TTL', async () => {
     const { machine, cache } = await setUp()
     machine.suspend(3600)
     await cache.set('k', 'v', { expiresAt: Date.now() + 100_000 })
     expect(Math.abs((await cache.ttl('k'))! - 100)).toBeLessThan(50)
   })
 
-  it('a date that is set back and restored ends no entry early', async () => {
+  it("setting the system clock back and then forward again doesn't expire an entry early", async () => {
     const { machine, cache, line } = await setUp()
     const thereAndBack = async () => {
       machine.setDateAhead(-3600)
@@ -71,26 +71,36 @@ describe.runIf(requireRedis())('after a suspend of the machine', () => {
     expect(await cache.get('k')).toBe('v')
   })
 
-  it.each(['NOPERM no TIME for this user', 'ERR internal error'])('the date counts if TIME gets %s', async (error) => {
-    const { machine, cache, line } = await setUp()
-    await cache.set('k', 'v', '20s')
-    machine.suspend(25)
-    line.refuse = ([name]) => (name === 'TIME' ? error : undefined)
-    expect(await cache.get('k')).toBeUndefined()
-  })
+  it.each(['NOPERM no TIME for this user', 'ERR internal error'])(
+    'expiration falls back to the system clock if TIME fails with %s',
+    async (error) => {
+      const { machine, cache, line } = await setUp()
+      await cache.set('k', 'v', '20s')
+      machine.suspend(25)
+      line.refuse = ([name]) => (name === 'TIME' ? error : undefined)
+      expect(await cache.get('k')).toBeUndefined()
+    },
+  )
 
-  it.each([{}, { force: true }])('a load with %o does not overwrite a deletion that has expired', async (options) => {
-    const { machine, redis, cache, open } = await setUp()
-    const load = await beginLoad(cache, options)
-    await open().delete('k')
-    machine.suspend(360)
-    await command(redis, 'DEL', 'mtaio:k')
-    expect([await load.finish(), await cache.get('k'), await open().get('k')]).toEqual(['loaded', undefined, undefined])
-    await cache.getOrSet('k', () => 'later')
-    expect(await cache.get('k')).toBe('later')
-  })
+  it.each([{}, { force: true }])(
+    "an earlier load with %o isn't cached if the key was deleted and the tombstone has expired",
+    async (options) => {
+      const { machine, redis, cache, open } = await setUp()
+      const load = await beginLoad(cache, options)
+      await open().delete('k')
+      machine.suspend(360)
+      await command(redis, 'DEL', 'mtaio:k')
+      expect([await load.finish(), await cache.get('k'), await open().get('k')]).toEqual([
+        'loaded',
+        undefined,
+        undefined,
+      ])
+      await cache.getOrSet('k', () => 'later')
+      expect(await cache.get('k')).toBe('later')
+    },
+  )
 
-  it('a forced load from before it is not stored, and leaves no old value', async () => {
+  it("a forced load that started before sleep isn't cached, and removes the old value", async () => {
     const { machine, cache } = await setUp()
     await cache.set('k', 'old')
     const load = await beginLoad(cache, { force: true })
@@ -98,7 +108,7 @@ describe.runIf(requireRedis())('after a suspend of the machine', () => {
     expect([await load.finish(), await cache.get('k')]).toEqual(['loaded', undefined])
   })
 
-  it('a call does not share a load from before it', async () => {
+  it("getOrSet doesn't join a load that started before sleep", async () => {
     const { machine, cache } = await setUp()
     const load = await beginLoad(cache)
     machine.suspend(360)
@@ -107,7 +117,7 @@ describe.runIf(requireRedis())('after a suspend of the machine', () => {
     expect([await load.finish(), await later]).toEqual(['loaded', 'later'])
   })
 
-  it('a queued deletion leaves what others have stored meanwhile', async () => {
+  it('a replayed delete keeps a value that another client stored during sleep', async () => {
     const { machine, redis, line, cache } = await setUp()
     await cache.setMany({ renewed: 'old', deleted: 'old' })
     line.refuse = ([name]) => (name === 'TIME' ? undefined : 'ERR internal error')
@@ -123,20 +133,23 @@ describe.runIf(requireRedis())('after a suspend of the machine', () => {
   })
 })
 
-it.runIf(requireRedis())('a date that is merely set changes nothing', async () => {
-  const { machine, cache, open } = await setUp()
-  await cache.set('earlier', 'v', '100s')
-  const load = await beginLoad(cache, { ttl: '100s' })
-  machine.setDateAhead(3600)
-  await load.finish()
-  await cache.set('later', 'v', '100s')
-  const other = open()
-  for (const key of ['earlier', 'k', 'later']) {
-    for (const each of [cache, other]) expect(Math.abs((await each.ttl(key))! - 100)).toBeLessThan(50)
-  }
-})
+it.runIf(requireRedis())(
+  "moving the system clock forward without a suspend doesn't affect TTLs or in-flight loads",
+  async () => {
+    const { machine, cache, open } = await setUp()
+    await cache.set('earlier', 'v', '100s')
+    const load = await beginLoad(cache, { ttl: '100s' })
+    machine.setDateAhead(3600)
+    await load.finish()
+    await cache.set('later', 'v', '100s')
+    const other = open()
+    for (const key of ['earlier', 'k', 'later']) {
+      for (const each of [cache, other]) expect(Math.abs((await each.ttl(key))! - 100)).toBeLessThan(50)
+    }
+  },
+)
 
-it('a TTLCache counts a suspend only if its clock is the date', async () => {
+it("time asleep counts toward a TTLCache's TTLs only if its clock uses Date.now", async () => {
   const machine = new SleepingMachine()
   const caches = [new TTLCache(), new TTLCache({ clock: { now: () => Date.now() } })]
   for (const cache of caches) await cache.set('k', 'v', '20s')
@@ -144,7 +157,7 @@ it('a TTLCache counts a suspend only if its clock is the date', async () => {
   expect(await Promise.all(caches.map((cache) => cache.get('k')))).toEqual(['v', undefined])
 })
 
-describe.runIf(requireRedis())('a Redis Cluster whose connections were forgotten', () => {
+describe.runIf(requireRedis())('a Redis Cluster client after its process was frozen', () => {
   /** Each master announces the port of a proxy. */
   async function startBehindProxies() {
     const cluster = await startRedisCluster({ replicas: false })
@@ -175,7 +188,7 @@ describe.runIf(requireRedis())('a Redis Cluster whose connections were forgotten
       'after a read from one master',
       async (cache: DistributedCache<unknown>) => cache.get(KEYS[0]!).then(() => countAll(cache)),
     ],
-  ])('counts all increments after a freeze: %s', async (_, count) => {
+  ])('applies every increment once even though its connections were silently dropped: %s', async (_, count) => {
     const proxies = await startBehindProxies()
     const cache = openCache(proxies.slice(0, 1), { operationTimeout: '4s' })
     await countAll(cache)
@@ -184,7 +197,7 @@ describe.runIf(requireRedis())('a Redis Cluster whose connections were forgotten
     expect(await count(cache)).toEqual(KEYS.map(() => 2))
   })
 
-  it("tests each master of a user's client, and only while it is idle", async () => {
+  it('probes each master through a user-supplied client before the first increments, but not later ones', async () => {
     const proxies = await startBehindProxies()
     const tested = new Set<FaultProxy>()
     for (const proxy of proxies) proxy.refuse = ([name]) => void (/getrange/i.test(name!) && tested.add(proxy))

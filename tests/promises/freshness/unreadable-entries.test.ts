@@ -1,4 +1,4 @@
-/** Entries and markers that a client must not believe: damaged ones, and those of a client with other encryption. */
+/** Tests entries and markers that a client must not trust, because they're corrupted or use different encryption. */
 import { describe, expect, it } from 'vitest'
 import { openCache } from '#kit/clients/open-cache.js'
 import { RespClient } from '#kit/clients/resp-client.js'
@@ -26,7 +26,7 @@ async function damage({ port }: { port: number }, key: string, byte: number): Pr
 const SERVERS = Object.entries({ 'a node': startNode, ...(requireRedis() && { Redis: () => startRedisServer() }) })
 
 describe.each(SERVERS)('on %s', (_, start) => {
-  it('increment does not count on from a damaged counter', async () => {
+  it("increment and get reject on a corrupted counter until it's deleted", async () => {
     const server = await start()
     const cache = openCache([server])
     await cache.increment('n', 41)
@@ -40,7 +40,7 @@ describe.each(SERVERS)('on %s', (_, start) => {
     expect(await cache.increment('n')).toBe(1)
   })
 
-  it('a damaged marker costs the entries of its tag, and no later ones', async () => {
+  it("a corrupted tag marker doesn't resurrect invalidated entries or hide new ones", async () => {
     const server = await start()
     const cache = openCache([server])
     await cache.set('old', 1, { tags: ['t'] })
@@ -52,16 +52,19 @@ describe.each(SERVERS)('on %s', (_, start) => {
   })
 })
 
-it.each([1, 1000])('a value of %d bytes with other encryption is not listed, renewed or added to', async (length) => {
-  const node = await startNode()
-  const [plain, encrypting] = [openCache([node]), openCache([node], { encryption: Buffer.alloc(32) })]
-  for (const [writer, reader] of [
-    [plain, encrypting],
-    [encrypting, plain],
-  ] as const) {
-    await writer.set('k', 'v'.repeat(length))
-    expect([(await writer.keys().next()).value, (await reader.keys().next()).value]).toEqual(['k', undefined])
-    await expect(reader.touch('k', '1h')).rejects.toMatchObject(UNREADABLE)
-    await expect(reader.add('k', 'other')).rejects.toMatchObject(UNREADABLE)
-  }
-})
+it.each([1, 1000])(
+  'keys() skips a %d-byte value with mismatched encryption settings, and touch and add reject',
+  async (length) => {
+    const node = await startNode()
+    const [plain, encrypting] = [openCache([node]), openCache([node], { encryption: Buffer.alloc(32) })]
+    for (const [writer, reader] of [
+      [plain, encrypting],
+      [encrypting, plain],
+    ] as const) {
+      await writer.set('k', 'v'.repeat(length))
+      expect([(await writer.keys().next()).value, (await reader.keys().next()).value]).toEqual(['k', undefined])
+      await expect(reader.touch('k', '1h')).rejects.toMatchObject(UNREADABLE)
+      await expect(reader.add('k', 'other')).rejects.toMatchObject(UNREADABLE)
+    }
+  },
+)

@@ -1,4 +1,4 @@
-/** A large batch in a heap of 256 MB leaves the other requests and their sessions alone. */
+/** With a 256 MB heap, a large batch doesn't affect other requests or their sessions. */
 import { execFile } from 'node:child_process'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -44,7 +44,7 @@ async function deploy(operationTimeout: number) {
 }
 
 describe.runIf(requireRedis())('in a heap of 256 MB', { timeout: 240_000 }, () => {
-  it('a full server refuses each of 60,000 entries, and only their old values go', async () => {
+  it('a setMany of 60,000 entries on a full server fails with OOM, and removes only their old values', async () => {
     const { server, cache, run, loggedIn } = await deploy(4)
     await cache.setMany({ n59999: 'old', bystander: 1 })
     await fillMemory(server)
@@ -63,7 +63,7 @@ describe.runIf(requireRedis())('in a heap of 256 MB', { timeout: 240_000 }, () =
       'Promise.allSettled(entries(3000, 20_000).map((each) => cache.set(...each)))',
       5000,
     ],
-  ])('logins, logouts and limiters succeed beside %s', async (_, bulk, pageBytes) => {
+  ])('session writes, increments, and other sets succeed during %s', async (_, bulk, pageBytes) => {
     const { run, loggedIn } = await deploy(60)
     const printed = await run(`
       const bulk = ${bulk}

@@ -1,5 +1,5 @@
 // @vitest-environment-options { "needsSqlite": true }
-/** What only a process of its own shows: when Node exits, and what fits into a small heap. */
+/** Tests that need a separate process: when Node.js exits, and what fits in a small heap. */
 import { execFile } from 'node:child_process'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -36,7 +36,7 @@ async function onRedis(delay: number, options = '{}'): Promise<string> {
 
 const inFile = (options = '{}') => `new SqliteCache({ path: ${JSON.stringify(tempPath())}, ...${options} })`
 
-/** A store that keeps nothing, and answers from timers that keep no process alive. */
+/** A store that keeps nothing, and responds from timers that don't keep the process alive. */
 const OWN_STORE = `new StoreCache({ store: (() => {
   const setTimer = (fire, ms) => { const timer = setTimeout(fire, ms).unref(); return () => clearTimeout(timer) }
   const later = (value) => () => new Promise((resolve) => setTimer(() => resolve(value), 5))
@@ -57,8 +57,10 @@ describe.runIf(requireRedis())('a process', () => {
     ["a user's store", () => OWN_STORE],
   ]
 
-  it.each(stores)('does not exit inside an awaited call, even after it was busy: %s', async (_, open) => {
-    const printed = await run(`
+  it.each(stores)(
+    "doesn't exit while awaiting a cache call, even after its event loop was blocked: %s",
+    async (_, open) => {
+      const printed = await run(`
       const cache = ${await open()}
       await cache.set('k', 0)
       const calls = [
@@ -79,10 +81,11 @@ describe.runIf(requireRedis())('a process', () => {
       await Promise.all([cache.deleteByTag('t'), cache.deleteByPrefix('k'), cache.delete('k'), cache.clear()])
       await cache.close()
       console.log('done')`)
-    expect(printed).toBe('done')
-  })
+      expect(printed).toBe('done')
+    },
+  )
 
-  it('does not exit while a cache with a clock of its own waits for a lease', async () => {
+  it("doesn't exit while a cache with a custom clock waits for another client's load", async () => {
     const open = inFile('{ clock: { now: () => performance.now() } }')
     const printed = await run(`
       const [first, second] = [${open}, ${open}]
@@ -92,7 +95,7 @@ describe.runIf(requireRedis())('a process', () => {
     expect(printed).toBe('loaded')
   })
 
-  it('runs 80,000 sets at once in a heap of 256 MB', async () => {
+  it('completes 80,000 concurrent sets with a 256 MB heap', async () => {
     const printed = await run(`
       const cache = ${await onRedis(0, '{ operationTimeout: 30 }')}
       await Promise.all(Array.from({ length: 80_000 }, (_, i) => cache.set('n' + i, { i })))
@@ -100,7 +103,7 @@ describe.runIf(requireRedis())('a process', () => {
     expect(printed).toBe('79999')
   })
 
-  it('refuses the sets that outrun the server with FULL, deletes only their old values, and goes on', async () => {
+  it('rejects writes with FULL when too many are pending, deletes only their old values, and recovers', async () => {
     const printed = await run(`
       const cache = ${await onRedis(0, '{ operationTimeout: 60 }')}
       await cache.setMany({ copy: 'old', deleted: 'old', counter: 1, last: 'old' })
@@ -123,7 +126,7 @@ describe.runIf(requireRedis())('a process', () => {
     expect(printed).toBe('true FULL FULL FULL FULL FULL\nabsent absent 1 absent absent 1000\n2')
   })
 
-  it('runs a setMany of 300,000 entries in a heap of 256 MB, and refuses no call beside it', async () => {
+  it('completes a setMany of 300,000 entries with a 256 MB heap, without rejecting concurrent calls', async () => {
     const printed = await run(`
       const cache = ${await onRedis(0, '{ operationTimeout: 60 }')}
       const many = cache.setMany(Array.from({ length: 300_000 }, (_, id) => ['n' + id, { id }]))

@@ -6,10 +6,10 @@ import { namespaces, open, redis, server, useSharedServer } from '#kit/servers/s
 import { CacheNode } from '../../../packages/distributed/src/embedded/index.js'
 import { CacheClient } from '../../../packages/distributed/src/redis/cache/cache-client.js'
 
-describe.runIf(requireRedis())('a cache on real servers', () => {
+describe.runIf(requireRedis())('a cache on Redis', () => {
   useSharedServer()
 
-  it('leaves no connection behind where a client connects twice at once', async () => {
+  it("doesn't leak a connection when CacheClient.connect is called twice concurrently", async () => {
     const node = new CacheNode({ port: 0 })
     await node.start()
     const client = new CacheClient()
@@ -19,7 +19,7 @@ describe.runIf(requireRedis())('a cache on real servers', () => {
     await node.stop()
   })
 
-  it('gets its memory back after a clear, also where entries live for ever', async () => {
+  it('deletes cleared entries from the server, even if they have no TTL', async () => {
     const cache = open(server.port, { defaultTtl: Number.POSITIVE_INFINITY })
     await cache.setMany(Array.from({ length: 1000 }, (_, i) => [`k${i}`, i] as const))
     await cache.namespace('below').set('k', 1)
@@ -31,7 +31,7 @@ describe.runIf(requireRedis())('a cache on real servers', () => {
     }, 20_000)
   })
 
-  it('walks over the keys of a server once at a time, however often a cache is cleared', async () => {
+  it('starts fewer than five scans for 20 concurrent clear calls', async () => {
     const proxy = await FaultProxy.open(server.port)
     let walks = 0
     proxy.refuse = ([command, cursor]) => void (command === 'SCAN' && cursor === '0' && walks++)
@@ -42,16 +42,16 @@ describe.runIf(requireRedis())('a cache on real servers', () => {
     expect(walks).toBeLessThan(5)
   })
 
-  it('pauses after each step of its walk over the keys of a server, also where they are those of others', async () => {
+  it('pauses between SCAN pages after a clear, even if the pages only hold unrelated keys', async () => {
     await redis.eval("for i = 1, 5000 do redis.call('SET', 'other' .. i, '') end", 0)
     const proxy = await FaultProxy.open(server.port)
     let steps = 0
     proxy.refuse = ([command]) => void (command === 'SCAN' && steps++)
     const clock = new ManualClock()
     const cache = open(proxy.port, { clock })
-    // The first call looks at a sample of the keys, for older formats.
+    // The first call samples the keys to detect older formats.
     await cache.start()
-    // Among so many other keys, only an entry that never expires is worth a walk.
+    // Among so many other keys, only an entry that never expires is worth a scan.
     await cache.set('immortal', 1, { ttl: Number.POSITIVE_INFINITY })
     steps = 0
     await cache.clear()

@@ -1,4 +1,4 @@
-/** A limit in bytes counts the tags of entries. */
+/** Tags count toward limits that are measured in bytes. */
 import { dump, memoryLimit, restore, TTLCache } from '@mtaio/core'
 import { CacheNode, createCache, DistributedCache } from '@mtaio/distributed'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
@@ -35,7 +35,7 @@ describe('memoryLimit', () => {
     for (const ratio of ratios) expect(ratio).toSatisfy((share: number) => share > 0.6 && share < 1.6)
   })
 
-  it('counts the same tags in each way of writing', async () => {
+  it('gives a tagged entry the same weight regardless of which method wrote it', async () => {
     const options = { tags: ownTags(0) }
     const weight = await weightAfter((cache) => cache.set('k', 'v', options))
     expect(weight).toBeGreaterThan(2000)
@@ -54,7 +54,7 @@ describe('memoryLimit', () => {
     expect(weights).toEqual(weights.map(() => weight))
   })
 
-  it('takes little room for shared tags, also from entries that are written together', async () => {
+  it('adds little weight for tags that many entries share, even within one setMany', async () => {
     const entries = keys.map((key) => [key, 'x'.repeat(2000)] as const)
     const tags = ['a', 'b', 'c'].map((letter) => letter.repeat(200))
     const without = await weightAfter((cache) => cache.setMany(entries))
@@ -63,7 +63,7 @@ describe('memoryLimit', () => {
     expect(withTags).toBeLessThan(1.15 * without)
   })
 
-  it("leaves a given weight and the application's own weigher alone", async () => {
+  it("doesn't add tag overhead to an explicit weight or a custom weigher's result", async () => {
     expect(await weightAfter((cache) => cache.set('k', 'v', { weight: 7, tags: ownTags(0) }))).toBe(7)
     const weigher = vi.fn(() => 5)
     const cache = new TTLCache({ maxWeight: 100, weigher })
@@ -74,14 +74,14 @@ describe('memoryLimit', () => {
 })
 
 // Thirty tags take over 2 kB, so 50 kB hold about 20 of these entries. Without their tags all 100 would fit.
-describe('tags count', () => {
-  it('against `maxBytes` of a cache in memory that has a codec', async () => {
+describe('the memory used by tags counts', () => {
+  it('toward `maxBytes` in an in-memory cache that serializes values', async () => {
     const cache = createCache('memory:', { maxBytes: '50kb', classes: {} })
     for (const [n, key] of keys.entries()) await cache.set(key, n, { tags: ownTags(n) })
     expect(cache.getStats().items).toSatisfy((items: number) => items > 10 && items < 30)
   })
 
-  it('against `maxMemory` of a near cache', async () => {
+  it('toward `maxMemory` in a near cache', async () => {
     const node = new CacheNode({ port: 0 })
     await node.start()
     const cache = new DistributedCache({ nodes: [node.address], nearCache: { maxMemory: '50kb' } })

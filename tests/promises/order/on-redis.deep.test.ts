@@ -1,4 +1,4 @@
-/** The order of calls where Redis itself would not keep it: scripts that are sent again, and walks over many keys. */
+/** Tests call order in cases where Redis wouldn't preserve it: resent scripts, and scans over many keys. */
 import { type AddressInfo, createServer } from 'node:net'
 import { describe, expect, it } from 'vitest'
 import { openCache } from '#kit/clients/open-cache.js'
@@ -16,7 +16,7 @@ async function setUp() {
 }
 
 describe.runIf(requireRedis())('calls that are not awaited', () => {
-  it('keep their order on a server that does not know the scripts', async () => {
+  it("are applied in call order even if the server hasn't cached the Lua scripts", async () => {
     const { cache, redis } = await setUp()
     for (let round = 0; round < 2; round++) {
       const calls = [cache.set('n', 10), cache.increment('n'), cache.set('n', 20), cache.increment('n'), cache.get('n')]
@@ -25,14 +25,14 @@ describe.runIf(requireRedis())('calls that are not awaited', () => {
     }
   })
 
-  it('end before close() does, also a read that waits for them', async () => {
+  it('still complete when close() follows immediately, including reads queued behind writes', async () => {
     const { cache } = await setUp()
     await cache.set('tagged', 1, { tags: ['t'] })
     const calls = [cache.set('k', 1), cache.get('k'), cache.deleteByTag('t'), cache.get('tagged'), cache.close()]
     expect(await Promise.all(calls)).toEqual([undefined, 1, undefined, undefined, undefined])
   })
 
-  it('share round trips, and so all succeed: sets with deleteByPrefix, commits, and increments with touch', async () => {
+  it('all succeed in order in a burst of 1,500 sets, prefix deletes, commits, increments, and touches', async () => {
     const { cache, other } = await setUp()
     const calls = Array.from({ length: 300 }, (_, i) => [
       cache.deleteByPrefix('p'),
@@ -45,7 +45,7 @@ describe.runIf(requireRedis())('calls that are not awaited', () => {
     expect([...(await other.getMany(['p', 'commit', 'n'])).values()]).toEqual([299, 299, 300])
   })
 
-  it('come after a long deleteByPrefix without waiting for its end', async () => {
+  it('see the effect of an earlier deleteByPrefix without waiting for its scan to finish', async () => {
     const { cache, other, redis } = await setUp()
     const keys = Array.from({ length: 60 }, (_, i) => `k${i}`)
     await cache.setMany(keys.map((key) => [key, 5] as const))
@@ -67,7 +67,7 @@ describe.runIf(requireRedis())('calls that are not awaited', () => {
   })
 })
 
-it('the first changes of a client name the server that does not answer, and not their wait', async () => {
+it("errors from a new client's first writes name the unresponsive server, even for queued writes", async () => {
   const silent = createServer((socket) => void socket.on('error', () => {}).resume())
   await new Promise<void>((resolve) => silent.listen(0, '127.0.0.1', resolve))
   closeAfterTest(() => void silent.close())

@@ -1,4 +1,4 @@
-/** Calls that are not awaited take effect in their order, although they wait in the client and share round trips. */
+/** Unawaited calls take effect in call order, even though they're queued in the client and share round trips. */
 import type { DistributedCacheOptions } from '@mtaio/distributed'
 import { expect, it } from 'vitest'
 import { numbered } from '#kit/clients/cache-files.js'
@@ -17,7 +17,7 @@ async function connect(options: Omit<DistributedCacheOptions, 'nodes'> = {}) {
   return { cache, other: openCache([node], { operationTimeout: 20 }) }
 }
 
-it('a read between the changes of a key finds what the earlier changes have left', async () => {
+it('a get between unawaited writes sees the earlier writes, but not the later one', async () => {
   const { cache, other } = await connect()
   const [, , sum, read] = await Promise.all([
     cache.set('visits', 1),
@@ -29,7 +29,7 @@ it('a read between the changes of a key finds what the earlier changes have left
   expect([sum, read, await other.get('visits')]).toEqual([11, 11, 20])
 })
 
-it('clear removes the earlier writes of a namespace within, and keeps the later writes', async () => {
+it('an unawaited clear removes earlier writes to a nested namespace, and keeps later ones', async () => {
   const { cache, other } = await connect()
   const users = cache.namespace('users')
   await Promise.all([users.set('earlier', 1), users.increment('earlier'), cache.clear(), users.set('later', 3)])
@@ -37,7 +37,7 @@ it('clear removes the earlier writes of a namespace within, and keeps the later 
   expect([...found.values()]).toEqual([undefined, 3])
 })
 
-it('the near cache does not answer for a key that a large setMany has yet to send', async () => {
+it("the near cache doesn't serve the old value of a key that a large setMany hasn't sent yet", async () => {
   const { cache } = await connect({ nearCache: { maxSize: 10, ttl: '1m' } })
   // A batch prepares two windows of keys at once, so the last key is left for later.
   const keys = [...numbered('key ', 2 * WINDOW_SIZE), 'last']

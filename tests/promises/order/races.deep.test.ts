@@ -1,4 +1,4 @@
-/** Races of two clients in which the order of arrival must not decide. */
+/** Tests races between two clients whose outcome must not depend on the order of arrival. */
 import { ManualClock } from '@mtaio/core/testing'
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
 import { openCache } from '#kit/clients/open-cache.js'
@@ -23,7 +23,7 @@ function heldLoad(value: string) {
 const numbered = (count: number) => Array.from({ length: count }, (_, i) => `k${i}`)
 const failing = () => Promise.reject(new Error('the source is down'))
 
-describe.runIf(requireRedis())('races', () => {
+describe.runIf(requireRedis())('races between two clients', () => {
   let servers: RedisServer[]
   let caches = 0
   beforeAll(async () => {
@@ -44,7 +44,7 @@ describe.runIf(requireRedis())('races', () => {
       return { a, b, used, namespace: all.namespace }
     }
 
-    it('a forced load wins over an earlier load, and over new lifetimes', async () => {
+    it('a forced load is cached despite an earlier in-flight load or a sliding renewal', async () => {
       const { a, b } = await openPair()
       const [old, forced] = [heldLoad('old row'), heldLoad('new row')]
       const loading = a.getOrSet('k', old.load)
@@ -70,7 +70,7 @@ describe.runIf(requireRedis())('races', () => {
       expect(await a.get('sliding')).toBe('new')
     })
 
-    it('an expire is not lost to a touch, and revives nothing that a tag has deleted', async () => {
+    it("expire wins over a concurrent touch, and doesn't undo a concurrent deleteByTag", async () => {
       const { a, b } = await openPair()
       for (const key of numbered(15)) {
         await a.set(key, 'old', 600)
@@ -85,7 +85,7 @@ describe.runIf(requireRedis())('races', () => {
       }
     })
 
-    it('a stale value outlasts any number of expirations of its tag', async () => {
+    it('staleIfError still serves a value after repeated expireByTag calls', async () => {
       const { a, b } = await openPair()
       const options = { tags: ['t'], ttl: 600, staleIfError: 600 }
       await a.getOrSet('k', () => 'stale', options)
@@ -95,7 +95,7 @@ describe.runIf(requireRedis())('races', () => {
       }
     })
 
-    it('a slow load is stored, unless the key was written meanwhile and that record has gone again', async () => {
+    it('a slow load is cached unless the key was set meanwhile, even if that value has since expired', async () => {
       const clock = new ManualClock()
       const { a, b, used, namespace } = await openPair({ clock })
       const loads = { quiet: heldLoad('loaded'), written: heldLoad('loaded') }
@@ -104,7 +104,7 @@ describe.runIf(requireRedis())('races', () => {
       await b.set('written', 'newer', 5)
       for (let seconds = 5; seconds <= 60; seconds += 5) {
         clock.advance(5000)
-        // The servers' own clocks stand nearly still.
+        // The servers' clocks barely advance, so simulate the expiration.
         if (seconds === 30) for (const server of used) await command(server, 'DEL', `${namespace}:written`)
         for (let i = 0; i < 3; i++) await a.with({ consistency: 'all' }).has('quiet')
       }
@@ -114,7 +114,7 @@ describe.runIf(requireRedis())('races', () => {
     })
   })
 
-  it('a transaction takes any keys on one server, and keys with one hash tag elsewhere', async () => {
+  it('a transaction on unrelated keys works on one server, but fails with CROSS_PLACEMENT when sharded', async () => {
     const transfer = (used: readonly RedisServer[]) =>
       openCache(used, { namespace: `c${caches++}`, operationTimeout: 20 }).transaction(async (txn) => {
         await txn.set('a', await txn.get('b', 1))

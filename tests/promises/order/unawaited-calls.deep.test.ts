@@ -5,10 +5,10 @@ import { cases } from '#kit/random-cases.js'
 import { requireRedis } from '#kit/servers/redis-server.js'
 import { open, server, useSharedServer } from '#kit/servers/shared-server.js'
 
-describe.runIf(requireRedis())('a cache on real servers', () => {
+describe.runIf(requireRedis())('a cache on Redis', () => {
   useSharedServer()
 
-  it('runs calls in their order, also if they are not awaited', async () => {
+  it("applies calls in call order even if they aren't awaited", async () => {
     const cache = open()
     await cache.set('k', 'old', { tags: ['t'] })
     const answers = [cache.set('k', 1), cache.get('k'), cache.getOrSet('k', () => 'loaded'), cache.delete('k')]
@@ -36,7 +36,7 @@ describe.runIf(requireRedis())('a cache on real servers', () => {
     ])
   })
 
-  it('keeps that order where a value is compressed first', async () => {
+  it('preserves call order when an earlier write has to compress its value', async () => {
     const cache = open(server.port, { compression: true })
     const large = 'large'.repeat(10_000)
     const followers: [() => Promise<unknown>, unknown][] = [
@@ -52,7 +52,7 @@ describe.runIf(requireRedis())('a cache on real servers', () => {
     }
   })
 
-  it('completes the changes under way when it is closed', async () => {
+  it("completes in-flight writes when it's closed", async () => {
     const [cache, other] = [open(), open()]
     await other.set('old', 1)
     const txn = cache.transaction()
@@ -63,7 +63,7 @@ describe.runIf(requireRedis())('a cache on real servers', () => {
     expect([...(await other.getMany(['new', 'old', 'count', '{t}'])).values()]).toEqual([1, undefined, 1, 1])
   })
 
-  it('takes tens of thousands of calls at once', async () => {
+  it('handles tens of thousands of concurrent sets and deletes', async () => {
     const cache = open(server.port, { operationTimeout: 30 })
     const keys = Array.from({ length: cases(100_000) }, (_, i) => `k${i}`)
     await Promise.all(keys.map((key) => cache.set(key, key)))

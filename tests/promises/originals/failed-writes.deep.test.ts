@@ -1,5 +1,5 @@
 // @vitest-environment-options { "needsSqlite": true }
-/** A write that fails deletes the old value of a copy, and never that of an original. */
+/** A failed write deletes the old value, except in an `originals` namespace. */
 import { KeyvStore } from '@mtaio/core/keyv'
 import { cacheDriver } from '@mtaio/core/unstorage'
 import { CacheError, type SharedCache } from '@mtaio/distributed'
@@ -28,7 +28,7 @@ function waysInto(cache: SharedCache): Access[] {
   ]
 }
 
-/** @param trouble - begins the trouble, and returns what ends it */
+/** @param trouble - Starts the failure, and returns a function that ends it. */
 async function expectOnlyCopiesToGo(
   cache: SharedCache,
   value: unknown,
@@ -48,7 +48,7 @@ async function expectOnlyCopiesToGo(
   expect(await cache.get('bystander')).toBe('old')
 }
 
-describe('originals outlast a write that fails', () => {
+describe('a failed write keeps the old value in an originals namespace, but deletes it elsewhere', () => {
   it.runIf(requireRedis()).each([1, 2])('on %i full Redis servers', async (length) => {
     const servers = await Promise.all(Array.from({ length }, () => startRedisServer()))
     await expectOnlyCopiesToGo(openCache(servers, { operationTimeout: 10 }), 'longer'.repeat(100), async () => {
@@ -57,7 +57,7 @@ describe('originals outlast a write that fails', () => {
     })
   })
 
-  it('in a file that another program has locked', async () => {
+  it('when another program has locked the SQLite file', async () => {
     const path = tempPath()
     await expectOnlyCopiesToGo(openFile(path, { operationTimeout: '500ms' }), 'new', async () => {
       const other = openRaw(path)

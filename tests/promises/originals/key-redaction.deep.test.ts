@@ -18,7 +18,7 @@ async function expectHidden(calls: readonly Promise<unknown>[]): Promise<void> {
   }
 }
 
-it.runIf(requireRedis())('errors name no key of an original, and still name those of copies', async () => {
+it.runIf(requireRedis())('errors redact keys in an originals namespace, but not in other namespaces', async () => {
   const server = await startRedisServer()
   const cache = openCache([server], { operationTimeout: 30 })
   const tokens = cache.namespace('auth', { originals: true }).namespace('tokens')
@@ -48,7 +48,7 @@ it.runIf(requireRedis())('errors name no key of an original, and still name thos
   await expect(cache.getOrThrow(TOKEN)).rejects.toThrow(TOKEN)
 })
 
-it.runIf(requireRedis())('timeouts name no key of an original', async () => {
+it.runIf(requireRedis())('timeout errors redact keys in an originals namespace', async () => {
   const server = await startRedisServer()
   const tokens = openCache([server], { operationTimeout: '400ms' }).namespace('auth', { originals: true })
   await vi.waitFor(() => tokens.increment(TOKEN), 20_000)

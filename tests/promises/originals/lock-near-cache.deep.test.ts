@@ -1,4 +1,7 @@
-/** Each lock has the near cache check its subscription. That check must cost neither connections nor the hits of other reads. */
+/**
+ * Acquiring a lock makes the near cache check its subscription. That check must not cause extra connections or make
+ * other reads miss.
+ */
 import { withLock } from '@mtaio/core'
 import type { SharedCache } from '@mtaio/distributed'
 import { Redis } from 'ioredis'
@@ -21,8 +24,8 @@ async function isNearHit(cache: SharedCache, key: string): Promise<boolean> {
 const untilNearHit = (cache: SharedCache, key: string) =>
   until(async () => expect(await isNearHit(cache, key)).toBe(true))
 
-describe.runIf(requireRedis())('locks beside a near cache', () => {
-  it('make few attempts to connect while a full server turns the subscription away', async () => {
+describe.runIf(requireRedis())('locks with a near cache', () => {
+  it("don't cause a reconnect storm while a server at maxclients rejects the subscription", async () => {
     const server = await startRedisServer()
     const proxy = await FaultProxy.open(server.port)
     // The 250 ms between attempts count from the first subscription, so the measurement has to include it.
@@ -48,7 +51,7 @@ describe.runIf(requireRedis())('locks beside a near cache', () => {
     await untilNearHit(cache, 'bystander')
   })
 
-  it('cost other reads few hits on a server that refuses client tracking', async () => {
+  it('leave most other reads as near cache hits on a server without client tracking', async () => {
     const server = await startRedisServer(WITHOUT_TRACKING)
     // The subscription, which connects last, is the faster link. So only a second round trip can make its check late.
     let lot = 0
@@ -75,7 +78,7 @@ describe.runIf(requireRedis())('locks beside a near cache', () => {
     expect(hits).toBeGreaterThan(40)
   })
 
-  it("let a holder read its predecessor's write on a server that refuses client tracking", async () => {
+  it("let a holder read the previous holder's write on a server without client tracking", async () => {
     const server = await startRedisServer(WITHOUT_TRACKING)
     let lot = 0.9
     const proxy = await FaultProxy.open(server.port, { random: () => lot })

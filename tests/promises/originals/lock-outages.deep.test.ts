@@ -1,5 +1,5 @@
 // @vitest-environment-options { "needsSqlite": true }
-/** A blip leaves no lock behind, and costs no waiter its turn. No TTL ends within these tests. */
+/** A brief outage doesn't leave a lock held or make a waiter fail. No TTL expires during these tests. */
 import { execFile } from 'node:child_process'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -19,7 +19,7 @@ import { errorsOf, until } from '../freshness/scopes/fixture.js'
 
 interface Deployment {
   open(): SharedCache
-  /** Begins the blip, and returns the function that ends it. */
+  /** Starts the outage, and returns a function that ends it. */
   fail(): Promise<() => unknown>
 }
 
@@ -89,7 +89,7 @@ async function failover(): Promise<Deployment> {
         Promise.all(
           group.sentinels.map((each) => command(each, 'SENTINEL', 'SET', group.name, 'down-after-milliseconds', ms)),
         )
-      // The Sentinels wait, so that the blip outlasts the calls.
+      // Delay the failover, so that the outage outlasts the calls.
       await setDownAfter(60_000)
       await group.master.kill()
       return () => setDownAfter(1000)
@@ -108,7 +108,7 @@ const BLIPS = Object.entries({
   }),
 })
 
-it.each(BLIPS)('after %s the lock of a function that has ended is freed, and its waiters run', async (_, deploy) => {
+it.each(BLIPS)('a lock whose release failed during %s is freed afterward, and its waiters run', async (_, deploy) => {
   const { open, fail } = await deploy()
   const clients = [open(), open()]
   const [errors] = clients.map(errorsOf)
@@ -129,7 +129,7 @@ it.each(BLIPS)('after %s the lock of a function that has ended is freed, and its
   expect(await clients[1]!.get('bystander')).toBe(1)
 })
 
-it('a script exits with releases pending, whether or not it closes its cache', async () => {
+it('a process exits even if its lock releases keep failing, whether or not it closes the cache', async () => {
   const program = join(tempFolder(), 'script.mjs')
   await buildDistributed(program, '../../../tests/promises/originals/lock-script.ts')
   const scripts = ['closes', 'ends'].map((ending) =>
@@ -138,7 +138,7 @@ it('a script exits with releases pending, whether or not it closes its cache', a
   for (const { stdout } of await Promise.all(scripts)) expect(stdout).toBe('4 releases have failed\n')
 })
 
-it('a script that ends or closes its cache during a blip frees its locks first', async () => {
+it('a process that finishes or closes its cache during a brief outage releases its locks before exiting', async () => {
   const program = join(tempFolder(), 'script.mjs')
   await buildDistributed(program, '../../../tests/promises/originals/lock-script.ts')
   const scripts = ['closes', 'ends'].map(async (ending) => {
@@ -151,42 +151,45 @@ it('a script that ends or closes its cache during a blip frees its locks first',
   await Promise.all(scripts)
 })
 
-describe.runIf(requireRedis())('on Redis', () => {
+describe.runIf(requireRedis())('withLock on Redis', () => {
   it.each([
     [1, 'requests'],
     [1, 'replies'],
     [2, 'requests'],
     [2, 'replies'],
-  ] as const)('an attempt on %i servers whose %s are held back leaves no lock', async (length, direction) => {
-    const servers = await Promise.all(Array.from({ length }, () => startRedisServer()))
-    const proxies = await Promise.all(servers.map(({ port }) => FaultProxy.open(port)))
-    const silence = { what: 'silence', direction } as const
-    let isArmed = false
-    for (const proxy of proxies) {
-      proxy.refuse = (words) => {
-        const isCommit = words[0] === 'EVALSHA' && words.includes('mtaio/lock:k')
-        if (isArmed && isCommit) proxy.begin(silence)
-        return undefined
+  ] as const)(
+    "a failed acquisition on %i servers doesn't leave the lock held if the %s arrive late",
+    async (length, direction) => {
+      const servers = await Promise.all(Array.from({ length }, () => startRedisServer()))
+      const proxies = await Promise.all(servers.map(({ port }) => FaultProxy.open(port)))
+      const silence = { what: 'silence', direction } as const
+      let isArmed = false
+      for (const proxy of proxies) {
+        proxy.refuse = (words) => {
+          const isCommit = words[0] === 'EVALSHA' && words.includes('mtaio/lock:k')
+          if (isArmed && isCommit) proxy.begin(silence)
+          return undefined
+        }
       }
-    }
-    const cache = openCache(proxies, BRIEF)
-    errorsOf(cache)
-    const patient = cache.with({ timeout: 20 })
-    await patient.set('bystander', 1)
-    isArmed = true
-    await expect(holdLock(cache, LONG)).rejects.toMatchObject({
-      code: 'UNKNOWN_OUTCOME',
-      message: expect.stringContaining('lock'),
-    })
-    // The first release fails during this call.
-    await expect(holdLock(cache, { timeout: 0 })).rejects.toThrow()
-    isArmed = false
-    for (const proxy of proxies) proxy.end(silence)
-    const other = openCache(proxies, { operationTimeout: 20 })
-    expect([await run(other), await other.get('bystander')]).toEqual(['ran', 1])
-  })
+      const cache = openCache(proxies, BRIEF)
+      errorsOf(cache)
+      const patient = cache.with({ timeout: 20 })
+      await patient.set('bystander', 1)
+      isArmed = true
+      await expect(holdLock(cache, LONG)).rejects.toMatchObject({
+        code: 'UNKNOWN_OUTCOME',
+        message: expect.stringContaining('lock'),
+      })
+      // The first release fails during this call.
+      await expect(holdLock(cache, { timeout: 0 })).rejects.toThrow()
+      isArmed = false
+      for (const proxy of proxies) proxy.end(silence)
+      const other = openCache(proxies, { operationTimeout: 20 })
+      expect([await run(other), await other.get('bystander')]).toEqual(['ran', 1])
+    },
+  )
 
-  it('a release that is refused for seven seconds does not then wait for a long operationTimeout', async () => {
+  it('retries a release promptly after a seven-second outage, even with a long operationTimeout', async () => {
     const folder = tempFolder()
     const server = await startRedisServer({ args: ['--dir', folder, '--save', ''] })
     const cache = openCache([server], { operationTimeout: '1m' })
@@ -196,14 +199,14 @@ describe.runIf(requireRedis())('on Redis', () => {
     const end = await breakSnapshots(server, folder)
     await holder.finish()
     expect(errors).not.toEqual([])
-    // The outage outlasts the five seconds in which a release is repeated quickly.
+    // The outage outlasts the five seconds in which a release is retried quickly.
     await sleep(7000)
     await end()
     const other = openCache([server], { operationTimeout: 20 })
     expect([await run(other), await other.get('bystander')]).toEqual(['ran', 1])
   })
 
-  it('a holder learns at its release that a restart has given the lock to another', async () => {
+  it('emits LOCK_LOST on release if another client acquired the lock after a server restart', async () => {
     const server = await startRedisServer()
     const cache = openCache([server], { operationTimeout: 20 })
     const errors = errorsOf(cache)

@@ -1,4 +1,7 @@
-/** A script whose functions end one after the other while its cache file is locked. It has to exit, whether the outage is a blip or lasts. */
+/**
+ * A script whose lock holders finish one by one while its SQLite file is locked. It must exit whether or not the outage
+ * ends.
+ */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { withLock } from '@mtaio/core'
 import { createCache } from '@mtaio/distributed'

@@ -1,5 +1,5 @@
 // @vitest-environment-options { "needsSqlite": true }
-/** What ends the wait for a shared lock, and what an outage leaves behind. The clock moves only where a test says so. */
+/** Tests what ends the wait for a shared lock, and the lock's state after an outage, using a manual clock. */
 import { getEventListeners } from 'node:events'
 import { type Cache, withLock } from '@mtaio/core'
 import { ManualClock } from '@mtaio/core/testing'
@@ -15,7 +15,10 @@ const LONG = { ttl: '10m', timeout: '5m' }
 const tryOnce = (cache: Cache): Promise<string> =>
   withLock(cache, 'k', () => 'ran', { timeout: 0 }).catch((error) => error.code)
 
-/** Opens two clients of one file. The first one's link can be cut, at once or by its next commit, which is then dropped. */
+/**
+ * Opens two clients of one file. The first one's connection can be cut immediately, or at its next commit, which is
+ * then dropped.
+ */
 function openClients(operationTimeout = '2s') {
   const random = vi.spyOn(Math, 'random').mockReturnValue(0.5)
   onTestFinished(() => random.mockRestore())
@@ -24,7 +27,7 @@ function openClients(operationTimeout = '2s') {
   const link = { isCut: false, dropsCommit: false }
   const gate = ({ method, subject }: GatedCall): void => {
     if (link.isCut) throw new CacheConnectionError('the link is cut')
-    // The commit of a lock has read its key, unlike that of a request for a turn.
+    // A commit that acquires a lock has read its key, unlike one that requests a turn.
     if (link.dropsCommit && method === 'commit' && (subject as Map<string, unknown>).size > 0) {
       Object.assign(link, { isCut: true, dropsCommit: false })
       throw new CacheTransactionError('the commit got no answer', { code: 'UNKNOWN_OUTCOME' })
@@ -42,20 +45,23 @@ function openClients(operationTimeout = '2s') {
 }
 
 describe('after an outage', () => {
-  it.each(['2s', '15s', '5m'])('a lock is free within three seconds, with an operationTimeout of %s', async (limit) => {
-    const { cache, other, link, pass } = openClients(limit)
-    await cache.set('bystander', 1)
-    const holder = await holdLock(cache, LONG)
-    link.isCut = true
-    await holder.finish()
-    await pass(7000)
-    expect(await tryOnce(other)).toBe('LOCKED')
-    link.isCut = false
-    await pass(3000)
-    expect([await tryOnce(other), await other.get('bystander')]).toEqual(['ran', 1])
-  })
+  it.each(['2s', '15s', '5m'])(
+    'a lock whose release failed is free within three seconds, with an operationTimeout of %s',
+    async (limit) => {
+      const { cache, other, link, pass } = openClients(limit)
+      await cache.set('bystander', 1)
+      const holder = await holdLock(cache, LONG)
+      link.isCut = true
+      await holder.finish()
+      await pass(7000)
+      expect(await tryOnce(other)).toBe('LOCKED')
+      link.isCut = false
+      await pass(3000)
+      expect([await tryOnce(other), await other.get('bystander')]).toEqual(['ran', 1])
+    },
+  )
 
-  it("the release of a waiter's unanswered attempt does not free the lock that the waiter has since acquired", async () => {
+  it("cleaning up a failed acquisition doesn't release the lock that the same waiter has since acquired", async () => {
     const { cache, other, link, pass } = openClients()
     const first = await holdLock(other, LONG)
     const waiting = holdLock(cache, LONG)
@@ -73,7 +79,7 @@ describe('after an outage', () => {
   })
 })
 
-describe('a view of cache.with', () => {
+describe('withLock on a cache.with({ signal }) view', () => {
   type Derive = (cache: SharedCache, signal: AbortSignal) => Cache
   const VIEWS = Object.entries<Derive>({
     'the view': (cache, signal) => cache.namespace('jobs').with({ signal }),
@@ -84,7 +90,7 @@ describe('a view of cache.with', () => {
   })
 
   describe.each([1, 20])('behind %i other waiters', (length) => {
-    it.each(VIEWS)('ends the wait at once when its signal aborts, through %s', async (_, derive) => {
+    it.each(VIEWS)('stops waiting immediately when the signal aborts, when called on %s', async (_, derive) => {
       const { cache, other, pass } = openClients()
       const holder = await holdLock(other.namespace('jobs'), LONG)
       const ahead = Array.from({ length }, () => withLock(cache.namespace('jobs'), 'k', () => 'ran', LONG))
@@ -104,7 +110,7 @@ describe('a view of cache.with', () => {
     })
   })
 
-  it('has one listener on its signal while callers wait beyond its timeout, and none afterwards', async () => {
+  it("uses one abort listener for 20 waiters that outlast the view's timeout, and removes it afterward", async () => {
     const { cache, other, pass } = openClients()
     const { signal } = new AbortController()
     const view = cache.with({ signal, timeout: '200ms' })
@@ -119,7 +125,7 @@ describe('a view of cache.with', () => {
     expect(getEventListeners(signal, 'abort')).toEqual([])
   })
 
-  it('leaves a running function alone when its signal aborts, and still repeats the release', async () => {
+  it("doesn't abort a running holder when the signal aborts, and still retries a failed release", async () => {
     const { cache, other, link, pass } = openClients('15s')
     const controller = new AbortController()
     const holder = await holdLock(cache.with({ signal: controller.signal }), LONG)

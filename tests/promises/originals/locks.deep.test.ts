@@ -1,5 +1,5 @@
 // @vitest-environment-options { "needsSqlite": true }
-/** A lock has one holder on every kind of cache, and a holder learns when trouble has cost it the lock. */
+/** On every kind of cache, a lock has one holder at a time, and the holder is notified if it loses the lock. */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { join } from 'node:path'
@@ -81,7 +81,7 @@ const TOPOLOGIES = requireRedis()
     })
   : []
 
-/** Runs twenty calls at once, each of which would overwrite the increment of another holder. */
+/** Runs 20 concurrent read-modify-write calls, which would lose updates without the lock. */
 async function expectExclusion(clients: readonly Cache[]): Promise<void> {
   let count = 0
   const increment = async (cache: Cache): Promise<void> => {
@@ -94,7 +94,7 @@ async function expectExclusion(clients: readonly Cache[]): Promise<void> {
   expect(count).toBe(20)
 }
 
-it.each([...STORES, ...TOPOLOGIES])('two clients hold a lock in turn %s', async (_, open) => {
+it.each([...STORES, ...TOPOLOGIES])('only one caller holds a lock at a time across two clients %s', async (_, open) => {
   const clients = await open()
   await expectExclusion(clients)
   const attempts = await Promise.allSettled([...clients, ...clients].map((cache) => holdLock(cache, { timeout: 0 })))
@@ -104,7 +104,7 @@ it.each([...STORES, ...TOPOLOGIES])('two clients hold a lock in turn %s', async 
 })
 
 it.each([...STORES.slice(1), ...TOPOLOGIES])(
-  "a holder with a near cache reads its predecessor's write %s",
+  "a lock holder with a near cache reads the previous holder's write %s",
   async (_, open) => {
     const clients = await open({ nearCache: true })
     for (let round = 0; round < 20; round++) {
@@ -118,57 +118,63 @@ it.each([...STORES.slice(1), ...TOPOLOGIES])(
   },
 )
 
-it.each([...STORES.slice(1), ...TOPOLOGIES])('a client gets a lock that another keeps busy %s', async (_, open) => {
-  const [cache, other] = await open()
-  const holder = await holdLock(cache)
-  let isOver = false
-  const keepBusy = async (): Promise<void> => {
-    while (!isOver) await withLock(cache, 'k', () => isOver || sleep(300), { timeout: '1m' })
-  }
-  const callers = [keepBusy(), keepBusy()]
-  await holder.finish()
-  const result = await withLock(other, 'k', () => 'ran', { timeout: '15s' }).catch(String)
-  isOver = true
-  await Promise.all(callers)
-  expect(result).toBe('ran')
-})
+it.each([...STORES.slice(1), ...TOPOLOGIES])(
+  "a client isn't starved when another client keeps reacquiring the lock %s",
+  async (_, open) => {
+    const [cache, other] = await open()
+    const holder = await holdLock(cache)
+    let isOver = false
+    const keepBusy = async (): Promise<void> => {
+      while (!isOver) await withLock(cache, 'k', () => isOver || sleep(300), { timeout: '1m' })
+    }
+    const callers = [keepBusy(), keepBusy()]
+    await holder.finish()
+    const result = await withLock(other, 'k', () => 'ran', { timeout: '15s' }).catch(String)
+    isOver = true
+    await Promise.all(callers)
+    expect(result).toBe('ran')
+  },
+)
 
-it.runIf(requireRedis())('a holder reads past a near cache whose reports are late', async () => {
-  const server = await startRedisServer()
-  let lot = 0.9
-  const proxy = await FaultProxy.open(server.port, { random: () => lot })
-  const [cache, other] = [openCache([proxy], NEAR), openCache([server], PATIENT)]
-  await cache.set('count', 1)
-  // The subscription connects at the first read, so the fault below hits that connection alone.
-  lot = 0
-  const expectNearHit = async (): Promise<void> => {
-    cache.resetStats()
-    await cache.get('count')
-    expect(cache.getStats().near?.hits).toBe(1)
-  }
-  await until(expectNearHit)
-  const silence = { what: 'silence', direction: 'replies' } as const
-  proxy.begin(silence, 0.5)
-  await withLock(other, 'k', () => other.set('count', 2))
-  expect(await withLock(cache, 'k', () => cache.get('count'))).toBe(2)
-  proxy.end(silence)
-  await until(expectNearHit)
-})
+it.runIf(requireRedis())(
+  "a read inside withLock is fresh even if the near cache's invalidations are delayed",
+  async () => {
+    const server = await startRedisServer()
+    let lot = 0.9
+    const proxy = await FaultProxy.open(server.port, { random: () => lot })
+    const [cache, other] = [openCache([proxy], NEAR), openCache([server], PATIENT)]
+    await cache.set('count', 1)
+    // The subscription connects at the first read, so the fault below hits that connection alone.
+    lot = 0
+    const expectNearHit = async (): Promise<void> => {
+      cache.resetStats()
+      await cache.get('count')
+      expect(cache.getStats().near?.hits).toBe(1)
+    }
+    await until(expectNearHit)
+    const silence = { what: 'silence', direction: 'replies' } as const
+    proxy.begin(silence, 0.5)
+    await withLock(other, 'k', () => other.set('count', 2))
+    expect(await withLock(cache, 'k', () => cache.get('count'))).toBe(2)
+    proxy.end(silence)
+    await until(expectNearHit)
+  },
+)
 
 describe.each(STORES)('a lock %s', (_, open) => {
-  it('passes to the next caller while the clock stands still', async () => {
+  it('passes to the next waiter even if a manual clock never advances', async () => {
     const [cache] = await open({ clock: new ManualClock() })
     await expectExclusion([cache])
   })
 
-  it('passes to the next caller after functions that have moved the clock', async () => {
+  it('passes to the next waiter after a holder advances a manual clock', async () => {
     const clock = new ManualClock()
     const [cache] = await open({ clock })
     const calls = [1, 2, 3].map(() => withLock(cache, 'k', () => clock.advance(600)))
     expect(await Promise.all(calls)).toHaveLength(3)
   })
 
-  it('reports a loss that no renewal has noticed, and keeps the result', async () => {
+  it("emits LOCK_LOST on release if it was cleared unnoticed, and still returns the function's result", async () => {
     const [cache, other] = await open()
     const errors = errorsOf(cache)
     const first = await holdLock(cache.namespace('jobs'))
@@ -177,7 +183,7 @@ describe.each(STORES)('a lock %s', (_, open) => {
     expect(errors).toMatchObject([{ code: 'LOCK_LOST', key: 'k' }])
   })
 
-  it('ignores schemas, defaults, loaders, transactions and the entry with its key', async () => {
+  it('is unaffected by schemas, defaults, enclosing loads or transactions, and an entry with the same key', async () => {
     const loading = { staleIfError: '1h', staleWhileRevalidate: '1h', jitter: 0.9 }
     const [root, otherRoot] = await open({ defaultTtl: '1ms', loading, inheritTags: true })
     const schema: StandardSchema = { '~standard': { version: 1, validate: () => ({ issues: [{ message: 'no' }] }) } }
@@ -195,7 +201,7 @@ describe.each(STORES)('a lock %s', (_, open) => {
     expect(await other.get('k')).toBe('entry')
   })
 
-  it("is lost by clear(), and its holder neither renews nor frees the next holder's", async () => {
+  it("is lost after clear(), and the old holder doesn't renew or release the new holder's lock", async () => {
     const [cache, other] = await open()
     const first = await holdLock(cache, SHORT)
     await other.clear()
@@ -206,7 +212,7 @@ describe.each(STORES)('a lock %s', (_, open) => {
   })
 })
 
-it('a lock in a file outlasts its TTL by renewals, also after the signal of its view has aborted', async () => {
+it('a SQLite lock is renewed past its TTL, even after the signal passed to cache.with aborts', async () => {
   const clock = new ManualClock()
   const cache = openFile(tempPath(), { clock })
   const controller = new AbortController()
@@ -218,7 +224,7 @@ it('a lock in a file outlasts its TTL by renewals, also after the signal of its 
   expect(await tryOnce(cache)).toBe('ran')
 })
 
-it('a lock in a file is renewed and passed on under fake timers', async () => {
+it('a SQLite lock is renewed and passed to the next waiter under fake timers', async () => {
   vi.useFakeTimers()
   onTestFinished(() => void vi.useRealTimers())
   const cache = openFile(tempPath())
@@ -228,19 +234,19 @@ it('a lock in a file is renewed and passed on under fake timers', async () => {
   expect(await Promise.all([withLock(cache, 'k', () => 'ran'), holder.finish()])).toEqual(['ran', 'finished'])
 })
 
-it('a function does not run if acquiring its lock has taken up the TTL', async () => {
+it('withLock rejects with LOCK_LOST if acquiring the lock takes its entire TTL', async () => {
   const clock = new ManualClock()
   const cache = openFile(tempPath(), { clock })
   cache.namespace('lock').on('set', () => clock.advance(30_000))
   expect(await tryOnce(cache)).toBe('LOCK_LOST')
 })
 
-describe.runIf(requireRedis())('a lock in trouble', () => {
+describe.runIf(requireRedis())('a lock during process and server failures', () => {
   it.each([
     ['SIGKILL', 'file'],
     ['SIGKILL', 'Redis'],
     ['SIGSTOP', 'Redis'],
-  ] as const)('passes on after its holder got %s (%s)', async (signal, store) => {
+  ] as const)("passes to the next caller after the holder's process receives %s (%s)", async (signal, store) => {
     const url =
       store === 'file' ? pathToFileURL(tempPath()).href : `redis://127.0.0.1:${(await startRedisServer()).port}`
     const program = join(tempFolder(), 'holder.mjs')
@@ -260,7 +266,7 @@ describe.runIf(requireRedis())('a lock in trouble', () => {
     await next.finish()
   })
 
-  it('aborts its holder while a renewal still waits, and a waiter leaves no lock behind', async () => {
+  it("aborts the holder's signal if a renewal hangs, and an aborted acquisition doesn't leave a lock held", async () => {
     const server = await startRedisServer()
     const cache = openCache([server], PATIENT)
     const holder = await holdLock(cache, { ttl: '1s' })
@@ -272,7 +278,7 @@ describe.runIf(requireRedis())('a lock in trouble', () => {
     expect([await withLock(cache, 'free', () => 'ran'), work.mock.calls]).toEqual(['ran', []])
   })
 
-  it('outlasts a renewal that is refused', async () => {
+  it('stays held if the server temporarily rejects a renewal', async () => {
     const server = await startRedisServer()
     const cache = openCache([server], PATIENT)
     const holder = await holdLock(cache, SHORT)
@@ -282,7 +288,7 @@ describe.runIf(requireRedis())('a lock in trouble', () => {
     expect([holder.signal.aborted, await holder.finish()]).toEqual([false, 'finished'])
   })
 
-  it('is renewed and freed on a full server', async () => {
+  it('can be renewed and released when the server is out of memory', async () => {
     const server = await startRedisServer()
     const cache = openCache([server], PATIENT)
     await cache.set('bystander', 1)
@@ -294,7 +300,7 @@ describe.runIf(requireRedis())('a lock in trouble', () => {
     expect([await tryOnce(cache), await cache.get('bystander')]).toEqual(['ran', 1])
   })
 
-  it('aborts its holder after an eviction', async () => {
+  it("aborts the holder's signal with LOCK_LOST if the server evicts it", async () => {
     const server = await startRedisServer()
     const holder = await holdLock(openCache([server], PATIENT), SHORT)
     await command(server, 'CONFIG', 'SET', 'maxmemory-policy', 'allkeys-lru')
@@ -307,7 +313,7 @@ describe.runIf(requireRedis())('a lock in trouble', () => {
     [1, 0, CacheConnectionError],
     [2, 0, CacheQuorumError],
     [2, 1, CacheQuorumError],
-  ])('of %i servers with number %i down lets work finish, and starts none', async (count, down, Type) => {
+  ])('lets its holder finish, but rejects new acquisitions (%i servers, server %i down)', async (count, down, Type) => {
     const servers = await startServers(count)
     const cache = openCache(servers, { operationTimeout: '2s' })
     const errors = errorsOf(cache)
@@ -325,7 +331,7 @@ describe.runIf(requireRedis())('a lock in trouble', () => {
     expect(work).not.toHaveBeenCalled()
   })
 
-  it('keeps its holder while one of three copies is down', async () => {
+  it('stays held and exclusive while one of three replicas is down', async () => {
     const servers = await startServers(3)
     const [cache, other] = twice(() => openCache(servers, { ...PATIENT, replicationFactor: 3 }))
     await cache.set('bystander', 1)
@@ -338,7 +344,7 @@ describe.runIf(requireRedis())('a lock in trouble', () => {
     expect(await other.get('bystander')).toBe(1)
   })
 
-  it('keeps its holder through a failover to a replica that has the lock', async () => {
+  it('stays held through a Sentinel failover to an up-to-date replica', async () => {
     const group = await startSentinels()
     onTestFinished(() => group.stop())
     const [cache, other] = twice(() => openUrl(group.url))

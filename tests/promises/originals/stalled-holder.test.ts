@@ -1,5 +1,5 @@
 // @vitest-environment-options { "needsSqlite": true }
-/** A holder that cannot renew its lock keeps others out for the lock's TTL, and no longer. */
+/** A holder that can't renew its lock only blocks others until the lock's TTL expires. */
 import { type Cache, TTLCache, withLock } from '@mtaio/core'
 import { ManualClock } from '@mtaio/core/testing'
 import { expect, it, onTestFinished } from 'vitest'
@@ -27,7 +27,7 @@ function tryLock(cache: Cache): Promise<string> {
   return withLock(cache, 'job', () => 'acquired', { timeout: 0 })
 }
 
-it('a local lock whose timers do not fire ends with its TTL', async () => {
+it('an in-memory lock expires after its TTL if its renewal timers never fire', async () => {
   let now = 0
   const cache = new TTLCache({ clock: { now: () => now, setTimer: () => () => {} } })
   await holdLock(cache)
@@ -37,7 +37,7 @@ it('a local lock whose timers do not fire ends with its TTL', async () => {
   expect(await tryLock(cache)).toBe('acquired')
 })
 
-it('a holder that was told of the loss of its lock stops renewing, although a late renewal succeeds', async () => {
+it('a lock holder stops renewing after LOCK_LOST, even if a late renewal succeeds', async () => {
   const clock = new ManualClock()
   const path = tempPath()
   let delay = 0
@@ -54,7 +54,7 @@ it('a holder that was told of the loss of its lock stops renewing, although a la
   }
   const signal = await holdLock(openGatedCache(undefined, { clock, path, deliver }).cache)
 
-  // The first renewal is sent after a third of the TTL, so its answer comes just after the end of the TTL.
+  // The first renewal is sent after a third of the TTL, so its response arrives just after the TTL expires.
   delay = 700
   await pass(1000)
   delay = 0

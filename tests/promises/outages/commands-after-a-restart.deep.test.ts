@@ -1,4 +1,7 @@
-/** The `mtaio` command meets an empty server. It hides no restart from the application, and reports none that is dealt with. */
+/**
+ * Runs the `mtaio` command against a server that restarted empty. It must not hide the restart from the application, or
+ * report one that's already been repaired.
+ */
 import { describe, expect, it, vi } from 'vitest'
 import { openCache } from '#kit/clients/open-cache.js'
 import { useCommand } from '#kit/clients/run-command.js'
@@ -53,7 +56,7 @@ describe.runIf(requireRedis())('a server that has restarted empty', () => {
     ['del other', 0],
     ['del --tag other --yes', 150],
     ['migrate', 0],
-  ])('is refilled although `%s` reaches it first, with a delay of %i ms', async (words, delay) => {
+  ])('is resynced even if `%s` reaches it before the application does (latency: %i ms)', async (words, delay) => {
     const [a, b] = await Promise.all([startRestartable(), startRestartable()])
     const line = await FaultProxy.open(b.port)
     const servers = [a, line]
@@ -68,7 +71,7 @@ describe.runIf(requireRedis())('a server that has restarted empty', () => {
     expect(await keysLeft(servers)).toEqual(KEYS)
   })
 
-  it('gets nothing from commands that read', async () => {
+  it("isn't written to by the get, keys, and doctor commands", async () => {
     const servers = await Promise.all([startRestartable(), startRestartable()])
     await fill(servers)
     await servers[1].restart()
@@ -76,7 +79,7 @@ describe.runIf(requireRedis())('a server that has restarted empty', () => {
     expect(await command(servers[1], 'DBSIZE')).toBe(0)
   })
 
-  it('has its note settled at no cost with a replicationFactor of 1', async () => {
+  it('passes doctor again without losing newer entries when replicationFactor is 1', async () => {
     const servers = await Promise.all([startRestartable(), startRestartable()])
     await fill(servers, 1)
     await servers[1].restart()
@@ -89,7 +92,7 @@ describe.runIf(requireRedis())('a server that has restarted empty', () => {
     expect(await keysLeft(servers, 1)).toEqual(KEYS)
   })
 
-  it('is ok after a repair() although it owns no entry', async () => {
+  it('passes doctor after repair(), even if no entry belongs on it', async () => {
     const servers = await Promise.all([startRestartable(), startRestartable(), startRestartable()])
     const cache = open(servers)
     await cache.set('only', 1)
@@ -99,7 +102,7 @@ describe.runIf(requireRedis())('a server that has restarted empty', () => {
     await cache.repair()
     await cache.close()
     expect(await doctor(servers)).toBe('ok')
-    // The list expires soon after its last client.
+    // The server list expires soon after the last client disconnects.
     await command(spare, 'DEL', nodeListKeyOf('mtaio'))
     expect(await doctor(servers)).toBe('ok')
   })

@@ -1,4 +1,4 @@
-/** `withCache` over a real cluster, which may be down. */
+/** Tests `withCache` on real servers, which may be down. */
 import { cachePut, withCache } from '@mtaio/decorators'
 import { DistributedCache } from '@mtaio/distributed'
 import { CacheNode } from '@mtaio/distributed/node'
@@ -7,7 +7,7 @@ import { openCache } from '#kit/clients/open-cache.js'
 import { requireRedis, startRedisServer } from '#kit/servers/redis-server.js'
 import { minifiedBuild } from '../../../packages/decorators/test-support/minified-builds.js'
 
-it('refuses a second function of one name in any view of a namespace', async () => {
+it('withCache rejects a second function with the same name on any view of the same namespace', async () => {
   await using cache = new DistributedCache({ nodes: ['127.0.0.1:1'] })
   withCache(cache.namespace('app'))(async function find(id: string) {
     return `user ${id}`
@@ -18,7 +18,7 @@ it('refuses a second function of one name in any view of a namespace', async () 
   withCache(cache.namespace('other'))(async function find() {})
 })
 
-it('spreads the results of one function over the nodes, whatever its arguments have in common', async () => {
+it("withCache spreads a function's results across servers even if all calls share an object argument", async () => {
   const nodes = [1, 2, 3].map(() => new CacheNode({ port: 0 }))
   await Promise.all(nodes.map((node) => node.start()))
   const cache = new DistributedCache({ nodes: nodes.map(({ address }) => address), replicationFactor: 1 })
@@ -34,7 +34,7 @@ it('spreads the results of one function over the nodes, whatever its arguments h
   }
 })
 
-it('calls the function while no node can be reached', async () => {
+it('withCache calls the function directly when no server is reachable', async () => {
   const node = new CacheNode({ port: 0 })
   await node.start()
   const cache = new DistributedCache({ nodes: [node.address], operationTimeout: '200ms' })
@@ -67,7 +67,7 @@ describe.runIf(requireRedis())('with two clients of a real server', () => {
     return clients
   }
 
-  it('a query that its caller reuses has the rows of each state under the key of that state', async () => {
+  it('withCache caches each result under the right key if the caller mutates and reuses an argument', async () => {
     const rowsOf = vi.fn(async (query: { user: string }) => [`row of ${query.user}`])
     const [find, other] = (await twoClients()).map((cache) => withCache(cache, { namespace: 'rows' })(rowsOf))
     const query = { user: 'ada' }
@@ -79,7 +79,7 @@ describe.runIf(requireRedis())('with two clients of a real server', () => {
     expect(rowsOf).toHaveBeenCalledTimes(2)
   })
 
-  it('cachePut keeps the tags and the TTL of a reader in the other process', async () => {
+  it('cachePut preserves the tags and TTL that withCache set in the other client', async () => {
     const [reading, writing] = await twoClients()
     const find = withCache(reading, { namespace: 'user', ttl: '1h', tags: () => ['users'] })(
       async (_id: string) => 'loaded',
@@ -92,7 +92,7 @@ describe.runIf(requireRedis())('with two clients of a real server', () => {
     expect(await find('7')).toBe('loaded')
   })
 
-  it("a second minified build never gets another function's result, and removes that of the first", async () => {
+  it("different functions with the same minified name don't share results, but invalidate removes either", async () => {
     using _warned = vi.spyOn(process, 'emitWarning').mockImplementation(() => undefined)
     const [first, second] = await twoClients()
     const salary = (await minifiedBuild('salary')).start(first, 'A').byFunction

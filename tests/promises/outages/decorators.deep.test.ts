@@ -15,7 +15,7 @@ import { rawClient } from '../../releases/stored/case.js'
 const WAIT = { timeout: 30_000 }
 const key = (id: string) => id
 
-describe.runIf(requireRedis())('on a real server', () => {
+describe.runIf(requireRedis())('decorators on Redis', () => {
   let server: RedisServer
   beforeEach(async () => {
     server = await startRedisServer()
@@ -23,7 +23,7 @@ describe.runIf(requireRedis())('on a real server', () => {
   })
   const client = () => openCache([server], { operationTimeout: 30 })
 
-  describe('a write during an outage leaves no old result once the server is back', () => {
+  describe('a write during an outage rejects, and the stale result is removed once the server is back', () => {
     it.each<[string, (cache: any) => any, string[]]>([
       ['cacheEvict by key and tags', (c) => cacheEvict(c, { namespace: 'user', key, tags: () => ['t'] }), ['other']],
       [
@@ -62,7 +62,7 @@ describe.runIf(requireRedis())('on a real server', () => {
     expect(await reading.has('user:7')).toBe(false)
   })
 
-  it('a call that follows the invalidation of its tags does not join a load that found nothing', async () => {
+  it("a call after deleteByTag doesn't reuse an earlier in-flight load that returns undefined", async () => {
     const [reading, writing] = [client(), client()]
     let row: string | undefined
     let finish = () => {}
@@ -82,32 +82,35 @@ describe.runIf(requireRedis())('on a real server', () => {
     expect([(await before) ?? 'created', await after]).toEqual(['created', 'created'])
   })
 
-  it.each(['this process', 'another process'])('cachePut keeps the stale windows of a reader in %s', async (where) => {
-    const reading = client()
-    const load = vi.fn(async (_id: string) => 'loaded')
-    const find = withCache(reading, { namespace: 'user', ttl: '1h', staleIfError: '1d' })(load)
-    await find('7')
-    const writing = where === 'this process' ? reading : client()
-    await cachePut(writing, { namespace: 'user', key })(async (_id: string) => 'saved')('7')
-    const raw = rawClient(server.port)
-    onTestFinished(() => raw.disconnect())
-    const [record] = await raw.keys('*user:7')
-    expect(await raw.ttl(record)).toBeGreaterThan(86_400)
-    await writing.expire('user:7')
-    load.mockRejectedValue(new Error('down'))
-    expect(await find('7')).toBe('saved')
-  })
+  it.each(['this process', 'another process'])(
+    'cachePut preserves the staleIfError window set by withCache in %s',
+    async (where) => {
+      const reading = client()
+      const load = vi.fn(async (_id: string) => 'loaded')
+      const find = withCache(reading, { namespace: 'user', ttl: '1h', staleIfError: '1d' })(load)
+      await find('7')
+      const writing = where === 'this process' ? reading : client()
+      await cachePut(writing, { namespace: 'user', key })(async (_id: string) => 'saved')('7')
+      const raw = rawClient(server.port)
+      onTestFinished(() => raw.disconnect())
+      const [record] = await raw.keys('*user:7')
+      expect(await raw.ttl(record)).toBeGreaterThan(86_400)
+      await writing.expire('user:7')
+      load.mockRejectedValue(new Error('down'))
+      expect(await find('7')).toBe('saved')
+    },
+  )
 
   it.each<[string, (cache: any) => any]>([
     ['all of a namespace of the cache', (cache) => cacheEvict(cache, { all: true })],
     ['a tag', (cache) => cacheEvict(cache, { tags: () => ['users'] })],
-  ])('cacheEvict of %s does not walk over 300,000 other keys', async (_name, decoratorOf) => {
+  ])("cacheEvict of %s doesn't scan 300,000 unrelated keys", async (_name, decoratorOf) => {
     const raw = rawClient(server.port)
     onTestFinished(() => raw.disconnect())
     const [reading, writing] = [client(), client()].map((cache) => cache.namespace('users'))
     const find = withCache(reading, { namespace: 'user', ttl: '1h', tags: () => ['users'] })(async (id: string) => id)
     const write = decoratorOf(writing)(async () => undefined)
-    // Both clients get to know the server first.
+    // Let both clients connect first.
     await Promise.all([find('7'), writing.has('any')])
     await raw.eval("for i = 1, 300000 do redis.call('SET', 'other:' .. i, 1) end", 0)
     await raw.config('RESETSTAT')
@@ -117,13 +120,13 @@ describe.runIf(requireRedis())('on a real server', () => {
       await write()
       expect(await reading.has(find.keyOf('7'))).toBe(false)
     }
-    // After a `clear()`, a sample of one page decides whether a sweep pays.
+    // After a `clear()`, a one-page sample determines whether a sweep is worthwhile.
     const scans = /cmdstat_scan:calls=(\d+)/.exec(await raw.info('commandstats'))?.[1] ?? 0
     expect(Number(scans)).toBeLessThanOrEqual(writes)
   })
 
-  describe('services', () => {
-    /** Writes the script of a service, and returns what starts a process of it. Each result names its process. */
+  describe('services that share a cache', () => {
+    /** Writes a service's script, and returns a function that starts an instance. Each result names its instance. */
     function service(packageName: string, table: string, body: string) {
       const folder = temporaryFolder()
       mkdirSync(join(folder, 'dist'))
@@ -145,24 +148,24 @@ describe.runIf(requireRedis())('on a real server', () => {
         createRequire(file)(file)(release, cache, by)
     }
 
-    describe.each(['byFunction', 'byMethod'])('with one name for different code: %s', (find) => {
+    describe.each(['byFunction', 'byMethod'])('and use the same function name (%s)', (find) => {
       it.each([
         ['another source', () => [service('app', '', "'user'"), service('app', '', "'order'")]],
         ['another package', () => [service('users', 'user', 'table'), service('orders', 'order', 'table')]],
-      ])('get their own results: %s', async (_name, servicesOf) => {
+      ])("don't share results if the function comes from %s", async (_name, servicesOf) => {
         const [users, orders] = servicesOf().map((start) => start('A')[find])
         for (let time = 0; time < 2; time++) {
           expect([await users('7'), await orders('7')]).toEqual(['user by A', 'order by A'])
         }
       })
 
-      it('while processes with the same code share, wherever it is installed and whatever else has changed', async () => {
+      it("share results if the function's source and package name match, wherever they're installed", async () => {
         expect(await service('users', 'first', "'user'")('A')[find]('7')).toBe('user by A')
         expect(await service('users', 'second', "'user'")('B')[find]('7')).toBe('user by A')
       })
     })
 
-    it('of release 1.0 and of today read and remove the results of each other', async () => {
+    it("read and invalidate each other's results across release 1.0 and the current build", async () => {
       const old = await oldBuild('1.0.0')
       const oldCache = new old.distributed.DistributedCache({
         nodes: [`127.0.0.1:${server.port}`],
@@ -178,7 +181,7 @@ describe.runIf(requireRedis())('on a real server', () => {
       expect([await earlier('7'), await today('7')]).toEqual(['user by 1.0', 'user by 1.0'])
     })
 
-    it('read what cachePut has stored under the name of their function', async () => {
+    it("read a result that cachePut stored with the function's name as its namespace", async () => {
       await cachePut(client(), { namespace: 'findById', key })(async (_id: string) => 'saved')('7')
       expect(await service('users', '', "'user'")('A').byFunction('7')).toBe('saved')
     })

@@ -7,10 +7,10 @@ import { freePort, IN_MEMORY, requireRedis, startRedisServer } from '#kit/server
 import { caches, namespaces, open, redis, server, useSharedServer } from '#kit/servers/shared-server.js'
 import { DistributedCache } from '../../../packages/distributed/src/redis/cache/distributed-cache.js'
 
-describe.runIf(requireRedis())('a cache on real servers', () => {
+describe.runIf(requireRedis())('a cache on Redis', () => {
   useSharedServer()
 
-  it('deletes and renews on a server that is full and evicts nothing', async () => {
+  it('can update, touch, and delete existing keys, but not add new ones, when the server is full', async () => {
     const cache = open()
     await cache.set('k', 'old')
     await cache.increment('n', 1, { ttl: '1h' })
@@ -33,7 +33,7 @@ describe.runIf(requireRedis())('a cache on real servers', () => {
     }
   })
 
-  it('leaves all copies where they are while a new node cannot be reached', async () => {
+  it('rejects repair() and keeps entries on their old server if a newly added server is unreachable', async () => {
     const other = await startRedisServer()
     const cache = open(0, { nodes: [server, other].map(({ port }) => `127.0.0.1:${port}`) })
     await cache.setMany(Array.from({ length: 100 }, (_, i) => [`k${i}`, i]))
@@ -42,7 +42,7 @@ describe.runIf(requireRedis())('a cache on real servers', () => {
     expect(await redis.keys(`test${namespaces}:k*`)).toHaveLength(100)
   })
 
-  it('repeats reads and writes over a new connection when one is reset or forgotten', async () => {
+  it('retries reads and writes on a new connection if the old one is reset or silently dropped', async () => {
     const proxy = await FaultProxy.open(server.port)
     const cache = open(proxy.port)
     await cache.set('k', 0)
@@ -54,8 +54,8 @@ describe.runIf(requireRedis())('a cache on real servers', () => {
     expect(await cache.get('k')).toBeTypeOf('number')
   })
 
-  describe('that is down', () => {
-    it('causes one warning where there is no listener, and reports those of namespaces to that of the cache, not one a key', async () => {
+  describe('whose server is down', () => {
+    it('warns once without an error listener, and otherwise emits far fewer errors than failed keys', async () => {
       const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => undefined)
       const nodes = [`127.0.0.1:${await freePort()}`]
       const [silent, heard] = [new DistributedCache({ nodes }), open(0, { nodes })]
@@ -70,7 +70,7 @@ describe.runIf(requireRedis())('a cache on real servers', () => {
       expect(heard.errors.length).toBeLessThan(100)
     })
 
-    it('loads every value instead', async () => {
+    it('falls back to the loader in getOrSet and getOrSetMany, but rejects get and set', async () => {
       const cache = open(await freePort())
       expect(await cache.getOrSet('k', () => 'source')).toBe('source')
       expect(await cache.getOrSetMany(['a', 'b'], (keys) => keys.map((key) => [key, key]))).toEqual(
@@ -85,7 +85,7 @@ describe.runIf(requireRedis())('a cache on real servers', () => {
       await expect(cache.set('k', 1)).rejects.toMatchObject({ name: 'CacheConnectionError' })
     })
 
-    it('is reported once while its server loads data, and answers nothing but TIME', async () => {
+    it('emits node-down only once while the server responds with LOADING to everything but TIME', async () => {
       const proxy = await FaultProxy.open(server.port)
       proxy.refuse = ([name]) => (name === 'TIME' ? undefined : 'LOADING Redis is loading the dataset in memory')
       const cache = open(proxy.port, { operationTimeout: '500ms' })
@@ -96,14 +96,14 @@ describe.runIf(requireRedis())('a cache on real servers', () => {
       expect(changes).toEqual(['down'])
     })
 
-    it('ends a load with the reason of the signal that aborts it', async () => {
+    it("rejects getOrSet with the signal's reason if it aborts during the load", async () => {
       const cache = open(await freePort())
       const controller = new AbortController()
       const load = () => new Promise(() => setTimeout(() => controller.abort('left'), 1))
       await expect(cache.with({ signal: controller.signal }).getOrSet('k', load)).rejects.toBe('left')
     })
 
-    it('is not waited for by loads, nor by any call once it has been away for longer than its timeout', async () => {
+    it('loads immediately, and fails other calls fast once the outage has lasted longer than their timeout', async () => {
       const other = await startRedisServer()
       const [cache, late] = [open(other.port, { operationTimeout: '1h' }), open(other.port, { operationTimeout: '1h' })]
       await cache.set('k', 'cached')
@@ -126,7 +126,7 @@ describe.runIf(requireRedis())('a cache on real servers', () => {
       expect(ends).toEqual(['ECONNREFUSED', 'pause', 'long timeout'])
     })
 
-    it('is found again by a caller that tries without a pause', async () => {
+    it('reconnects after a restart even if a caller retries in a tight loop', async () => {
       const other = await startRedisServer()
       const cache = open(other.port, { operationTimeout: 0.3 })
       await cache.set('k', 1)
@@ -138,7 +138,7 @@ describe.runIf(requireRedis())('a cache on real servers', () => {
       expect(value).toBeUndefined()
     })
 
-    it('loads every value while the server drops all data, and uses it again when it is back', async () => {
+    it('uses the loader while all packets are dropped, and serves cached values again afterward', async () => {
       const proxy = await FaultProxy.open(server.port)
       const cache = open(proxy.port)
       await cache.set('k', 'cached')
@@ -151,7 +151,7 @@ describe.runIf(requireRedis())('a cache on real servers', () => {
     })
   })
 
-  it('says why a write has too few copies, and does not report a replica as down that serves reads', async () => {
+  it("names the cause when a write misses its quorum, and doesn't report a read-only replica as down", async () => {
     const replica = await startRedisServer({
       args: [...IN_MEMORY, '--replicaof', '127.0.0.1', String(await freePort())],
     })
@@ -162,13 +162,13 @@ describe.runIf(requireRedis())('a cache on real servers', () => {
     cache.on('node-down', down)
     await expect(cache.set('k', 1)).rejects.toThrow(/the first error: 127.0.0.1:/)
     expect(down).not.toHaveBeenCalled()
-    // Others do not wait for it.
+    // Without a strict quorum, writes don't wait for the read-only replica.
     const sloppy = open(0, { nodes, operationTimeout: '1h' })
     await sloppy.set('k', 2)
     expect(await sloppy.get('k')).toBe(2)
   })
 
-  it('knows what it has deleted also in the call that finds a server dead', async () => {
+  it('returns the correct deleteMany count even if that call discovers that a replica is down', async () => {
     const servers = [await startRedisServer(), await startRedisServer()]
     const cache = open(0, { nodes: servers.map(({ port }) => `127.0.0.1:${port}`) })
     const keys = Array.from({ length: 20 }, (_, i) => `k${i}`)

@@ -8,7 +8,7 @@ import { createResolvedNote, noteKeyOf } from '../../../packages/distributed/src
 import { storeNote } from '../../../packages/distributed/src/redis/per-server/documents/store-note.js'
 import type { RedisStore } from '../../../packages/distributed/src/redis/store/redis-store.js'
 
-it('a settled note starts no walk over the keys, although only the slower server has its receipt', async () => {
+it("a missed-write note doesn't trigger a repair scan if only the slower server has it marked resolved", async () => {
   const [fast, slow] = await startNodes(2)
   const log = await logCommands(slow)
   const line = await FaultProxy.open(log.port)
@@ -18,7 +18,7 @@ it('a settled note starts no walk over the keys, although only the slower server
   await cache.setMany(bystanders)
   await read()
 
-  // This is what a client leaves that has settled a note, and was killed between its two receipts.
+  // This is the state left by a client that was killed after marking a note resolved on only one of two servers.
   const { replicas } = storeOf(cache) as RedisStore
   const [onFast, onSlow] = [fast, line].map(({ port }) => replicas.byId(`127.0.0.1:${port}`)!)
   const now = Date.now()
@@ -28,7 +28,7 @@ it('a settled note starts no walk over the keys, although only the slower server
   line.delay = 50
   log.commands.length = 0
 
-  // Calls make the client poll the notes. A walk that the first poll has started would be under way by the third.
+  // Calls make the client poll the notes. A scan started by the first poll would be running by the third.
   const pollsAfterRead = async (): Promise<number> => {
     await read()
     return log.commands.filter((command) => command.includes(noteKeyOf('mtaio', 0))).length

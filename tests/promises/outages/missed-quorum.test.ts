@@ -4,7 +4,7 @@ import { openCache } from '#kit/clients/open-cache.js'
 import { FaultProxy } from '#kit/faults/fault-proxy.js'
 import { startNodes } from '#kit/servers/started-nodes.js'
 
-it('an invalidation that misses its quorum is queued only for the server that lacks it', async () => {
+it('an invalidation that misses its quorum is queued for retry only on the server that missed it', async () => {
   const [first, second] = await startNodes(2)
   const line = await FaultProxy.open(second.port)
   // The `timeout` of `with` has a timer of its own, which can end the call before its last attempt has missed the quorum.

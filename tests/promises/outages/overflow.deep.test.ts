@@ -1,4 +1,7 @@
-/** An overflow of the outage queue costs only the dropped keys, or the namespace of dropped tags, and the dropped deletions still hold. */
+/**
+ * When the retry queue overflows, the dropped deletes still take effect. Only the dropped keys, or the namespaces of
+ * dropped tags, are removed.
+ */
 import { DistributedCache, type DistributedCacheOptions } from '@mtaio/distributed'
 import { describe, expect, it, vi } from 'vitest'
 import { numbered, storeOf } from '#kit/clients/cache-files.js'
@@ -24,7 +27,7 @@ interface Deployment {
   /** The addresses for the client that has the outage, and for another one. */
   readonly nodes: string[]
   readonly direct: string[]
-  /** Begins the outage, and returns what ends it. */
+  /** Starts the outage, and returns a function that ends it. */
   fail(): () => void
 }
 
@@ -50,7 +53,7 @@ async function behindProxies(count: number, failing = count, refusesScan = false
       for (const proxy of proxies.slice(0, failing)) proxy.end(cut)
     }
   }
-  // Notes name independent servers by their addresses, so all clients need the same ones.
+  // Notes identify standalone servers by address, so all clients need the same addresses.
   return {
     nodes: proxies.map(addressOf),
     direct: (count === 1 ? servers : proxies).map(addressOf),
@@ -104,13 +107,13 @@ async function open({ nodes, direct, fail }: Deployment, options: Partial<Distri
   return { writer, reader, outage, survivors }
 }
 
-/** What `mtaio doctor` says about the copies. */
+/** Returns what `mtaio doctor` reports about replication. */
 async function doctor(nodes: readonly string[]): Promise<string> {
   const findings = await checkRedis(connectionOf({ values: {}, lists: { url: [nodes.join()] } }, {}))
   return findings.flatMap(({ check, level, message }) => (check === 'copies' ? `${level}: ${message}` : [])).join('\n')
 }
 
-/** Holds up the walks over a server, until the returned function is called. */
+/** Blocks scans of a server until the returned function is called. */
 function refuseScans(proxy: FaultProxy, onRefused?: () => void): () => void {
   proxy.refuse = ([name]) => {
     if (name !== 'SCAN') return undefined
@@ -130,28 +133,31 @@ const FLOODS = {
   prefixes: (cache: Namespace) => Promise.allSettled(FLOOD.map((prefix) => cache.deleteByPrefix(prefix))),
 }
 
-describe.runIf(requireRedis())('an overflow of the outage queue', { timeout: 240_000 }, () => {
+describe.runIf(requireRedis())('a retry queue overflow', { timeout: 240_000 }, () => {
   it.each([
     ['prefixes', 'one server', () => behindProxies(1)],
     ['tags', 'two servers', () => behindProxies(2)],
     ['tags', 'Sentinel', async () => stalling(await startSentinels())],
-  ] as const)('by %s of the root on %s keeps the sessions, and an earlier logout', async (flood, _, deploy) => {
-    const { outage, survivors } = await open(await deploy())
-    await outage(async (cache) => {
-      await cache
-        .namespace('sessions')
-        .delete(USERS[0]!)
-        .catch(() => undefined)
-      await FLOODS[flood](cache)
-    })
-    expect(await survivors()).toEqual({ sessions: 19, entries: 0 })
-  })
+  ] as const)(
+    'caused by %s in the root namespace on %s keeps nested sessions, except a deleted one',
+    async (flood, _, deploy) => {
+      const { outage, survivors } = await open(await deploy())
+      await outage(async (cache) => {
+        await cache
+          .namespace('sessions')
+          .delete(USERS[0]!)
+          .catch(() => undefined)
+        await FLOODS[flood](cache)
+      })
+      expect(await survivors()).toEqual({ sessions: 19, entries: 0 })
+    },
+  )
 
   it.each([
     ['one server', () => behindProxies(1)],
     ['two servers', () => behindProxies(2)],
     ['a Cluster', async () => stalling(await startRedisCluster({ replicas: false }))],
-  ])('by keys on %s removes only those keys, and an earlier logout', async (_, deploy) => {
+  ])('caused by key deletes on %s removes only the deleted keys', async (_, deploy) => {
     const { writer, reader, outage, survivors } = await open(await deploy())
     await writer.setMany(BYSTANDERS.map((key) => [key, 1] as const))
     await outage(async (cache) => {
@@ -162,7 +168,7 @@ describe.runIf(requireRedis())('an overflow of the outage queue', { timeout: 240
     expect(await countIn(reader, BYSTANDERS)).toBe(BYSTANDERS.length)
   })
 
-  it('by keys holds back only those keys until the scan has ended', async () => {
+  it('caused by key deletes blocks reads of only those keys until the cleanup scan finishes', async () => {
     const deployment = await behindProxies(1)
     const { writer, outage, survivors } = await open(deployment)
     await writer.set('earlier', 1)
@@ -178,7 +184,7 @@ describe.runIf(requireRedis())('an overflow of the outage queue', { timeout: 240
     expect(await survivors()).toEqual({ sessions: 20, entries: 0 })
   })
 
-  it('spares the keys of an earlier overflow that has ended', async () => {
+  it("doesn't remove keys that were rewritten after an earlier overflow", async () => {
     const { writer, outage, survivors } = await open(await behindProxies(1))
     await outage(FLOODS.keys)
     await writer.setMany(STORED.map((key) => [key, 'new'] as const))
@@ -186,7 +192,7 @@ describe.runIf(requireRedis())('an overflow of the outage queue', { timeout: 240
     expect(await survivors()).toEqual({ sessions: 20, entries: 100 })
   })
 
-  it('by tags and then by keys still removes the entries with those tags', async () => {
+  it('caused by tags and then by keys still removes the entries with those tags', async () => {
     const { outage, survivors } = await open(await behindProxies(1))
     await outage((cache) => FLOODS.tags(cache).catch(() => cache.deleteMany(BYSTANDERS)))
     expect(await survivors()).toEqual({ sessions: 20, entries: 0 })
@@ -195,7 +201,7 @@ describe.runIf(requireRedis())('an overflow of the outage queue', { timeout: 240
   it.each([
     ['writes', (cache: Namespace) => cache.setMany(FLOOD.map((key) => [key, 'new'] as const)), FLOOD.length],
     ['tags', FLOODS.tags, 0],
-  ])('by %s ends with a refill, and the doctor knows until then', async (_, flood, entries) => {
+  ])('caused by %s triggers a resync, and doctor reports a problem until it finishes', async (_, flood, entries) => {
     const deployment = await behindProxies(2, 1)
     const { nodes, proxies, servers } = deployment
     const { writer, reader, outage } = await open(deployment)
@@ -219,7 +225,7 @@ describe.runIf(requireRedis())('an overflow of the outage queue', { timeout: 240
     expect([...(await reader.getMany(STORED)).values()]).not.toContain('old')
   })
 
-  it('by clears asks for no refill while another server still has the cleared entries', async () => {
+  it("caused by clears doesn't request a resync while another server still has the cleared entries", async () => {
     const deployment = await behindProxies(2)
     const { nodes, proxies } = deployment
     const { writer, reader, outage, survivors } = await open(deployment)
@@ -242,7 +248,7 @@ describe.runIf(requireRedis())('an overflow of the outage queue', { timeout: 240
     expect(await survivors()).toEqual({ sessions: 20, entries: 100 })
   })
 
-  it('keeps the copies on a server that has all changes', async () => {
+  it('for one of two replicas applies the deletes there without losing unrelated entries', async () => {
     const deployment = await behindProxies(2, 1)
     const { writer, reader, outage, survivors } = await open(deployment)
     const kept = numbered('kept ', 20)
@@ -258,17 +264,20 @@ describe.runIf(requireRedis())('an overflow of the outage queue', { timeout: 240
   it.each([
     ['allows', false],
     ['forbids', true],
-  ])('holds a dropped logout and spares the root, if the server %s SCAN', async (_, refusesScan) => {
-    const { writer, reader, outage, survivors } = await open(await behindProxies(1, 1, refusesScan))
-    await writer.namespace('sessions').set(USERS[0]!, 'session', { tags: [FLOOD[0]!] })
-    await outage((cache) => FLOODS.tags(cache.namespace('sessions')))
-    expect([await reader.namespace('sessions').has(USERS[0]!), (await survivors()).entries]).toEqual([false, 100])
-  })
+  ])(
+    "still applies a namespace's dropped deleteByTag and keeps root entries if the server %s SCAN",
+    async (_, refusesScan) => {
+      const { writer, reader, outage, survivors } = await open(await behindProxies(1, 1, refusesScan))
+      await writer.namespace('sessions').set(USERS[0]!, 'session', { tags: [FLOOD[0]!] })
+      await outage((cache) => FLOODS.tags(cache.namespace('sessions')))
+      expect([await reader.namespace('sessions').has(USERS[0]!), (await survivors()).entries]).toEqual([false, 100])
+    },
+  )
 
   it.each([
     ['the scan', FLOOD],
     ['a queue that has not overflowed', FLOOD.slice(0, 900).reverse()],
-  ])('lets close() wait for %s once the server is back', async (_, tags) => {
+  ])('makes close() wait for %s once the server is back, so no invalidation is lost', async (_, tags) => {
     const deployment = await behindProxies(1)
     const { writer, survivors } = await open(deployment)
     const restore = deployment.fail()
@@ -281,7 +290,7 @@ describe.runIf(requireRedis())('an overflow of the outage queue', { timeout: 240
     expect(await survivors()).toEqual({ sessions: 20, entries: 0 })
   })
 
-  it('keeps out a load that was under way, and keeps what another client has stored since', async () => {
+  it('prevents an in-flight load from being cached, but keeps a value that another client set later', async () => {
     const { reader, outage } = await open(await behindProxies(1))
     let finish: ((value: string) => void) | undefined
     const loading = reader.getOrSet('slow', () => new Promise((resolve) => (finish = resolve)), { tags: [FLOOD[500]!] })
@@ -296,7 +305,7 @@ describe.runIf(requireRedis())('an overflow of the outage queue', { timeout: 240
     expect([await reader.get('slow'), await reader.get('later')]).toEqual([undefined, 'new'])
   })
 
-  it('removes the pages that another client has built from old parts meanwhile', async () => {
+  it('removes parent entries that another client built from stale children during the outage', async () => {
     const { reader, outage, survivors } = await open(await behindProxies(1), { inheritTags: true })
     await outage(FLOODS.tags, () => reader.getOrSet('page', () => reader.get(STORED[0]!), { force: true }))
     expect([await reader.get('page'), await survivors()]).toEqual([undefined, { sessions: 20, entries: 0 }])
@@ -305,7 +314,7 @@ describe.runIf(requireRedis())('an overflow of the outage queue', { timeout: 240
   it.each([
     ['keeps the others', 1, { sessions: 20, entries: 100 }],
     ['costs the whole cache beyond the limit', 2 * MAX_LOST_NAMESPACES, { sessions: 0, entries: 0 }],
-  ])('by clears empties their namespaces and those within, and %s', async (_, excess, expected) => {
+  ])('caused by clears empties those namespaces and their nested ones, and %s', async (_, excess, expected) => {
     const { writer, reader, outage, survivors } = await open(await behindProxies(1))
     const tenants = numbered('tenant ', MAX_MISSED_WRITES + excess)
     const sample = tenants.filter((_, index) => index % 20 === 0)
@@ -316,7 +325,7 @@ describe.runIf(requireRedis())('an overflow of the outage queue', { timeout: 240
     expect(await survivors()).toEqual(expected)
   })
 
-  it('by many namespaces keeps the others', async () => {
+  it('caused by tags in 301 namespaces removes the tagged entries, and keeps other namespaces intact', async () => {
     const { writer, reader, outage, survivors } = await open(await behindProxies(1))
     const tenants = numbered('tenant ', 301)
     await Promise.all(tenants.map((name) => writer.namespace(name).set('k', 'old', { tags: STORED.slice(0, 1) })))

@@ -3,7 +3,7 @@ import { openCache } from '#kit/clients/open-cache.js'
 import { FaultProxy } from '#kit/faults/fault-proxy.js'
 import { startNodes } from '#kit/servers/started-nodes.js'
 
-it('an outage removes what was deleted or outdated meanwhile, and no original or bystander', async () => {
+it("after an outage, failed sets and deletes remove their keys, but a failed originals set doesn't", async () => {
   const [node] = await startNodes(1)
   const line = await FaultProxy.open(node.port)
   const [cache, other] = [line, node].map((server) => openCache([server], { operationTimeout: 20 }))

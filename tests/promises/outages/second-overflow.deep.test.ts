@@ -25,32 +25,35 @@ function prolongScans(line: FaultProxy): { isHeld: boolean } {
   return scan
 }
 
-it.runIf(requireRedis())('deletions hold that overflow the queue during the scan for an earlier overflow', async () => {
-  const server = await startRedisServer()
-  const line = await FaultProxy.open(server.port)
-  line.delay = 1
-  let refused: readonly string[] = []
-  line.refuse = (command) =>
-    command.some((part) => refused.some((key) => part.endsWith(key))) ? 'ERR temporarily unavailable' : undefined
-  const [writer, other] = [line, server].map((each) => openCache([each], { operationTimeout: 20 }))
-  writer.on('error', () => {})
-  await writer.namespace('auth', { originals: true }).set('session', 'kept')
-  const overflowWith = async (keys: readonly string[]): Promise<void> => {
-    await other.setMany(keys.map((key) => [key, 'old'] as const))
-    refused = keys
-    await expect(writer.with({ timeout: '2s' }).deleteMany(keys)).rejects.toThrow()
-    refused = []
-  }
-  const valuesOf = async (keys: readonly string[]) => [...(await other.getMany(keys)).values()]
-  const [first, second] = ['first:', 'second:'].map((prefix) => numbered(prefix, MAX_MISSED_WRITES + 1))
+it.runIf(requireRedis())(
+  "deletes take effect if the retry queue overflows again during the first overflow's cleanup scan",
+  async () => {
+    const server = await startRedisServer()
+    const line = await FaultProxy.open(server.port)
+    line.delay = 1
+    let refused: readonly string[] = []
+    line.refuse = (command) =>
+      command.some((part) => refused.some((key) => part.endsWith(key))) ? 'ERR temporarily unavailable' : undefined
+    const [writer, other] = [line, server].map((each) => openCache([each], { operationTimeout: 20 }))
+    writer.on('error', () => {})
+    await writer.namespace('auth', { originals: true }).set('session', 'kept')
+    const overflowWith = async (keys: readonly string[]): Promise<void> => {
+      await other.setMany(keys.map((key) => [key, 'old'] as const))
+      refused = keys
+      await expect(writer.with({ timeout: '2s' }).deleteMany(keys)).rejects.toThrow()
+      refused = []
+    }
+    const valuesOf = async (keys: readonly string[]) => [...(await other.getMany(keys)).values()]
+    const [first, second] = ['first:', 'second:'].map((prefix) => numbered(prefix, MAX_MISSED_WRITES + 1))
 
-  const scan = prolongScans(line)
-  await overflowWith(first)
-  await expect.poll(() => valuesOf(first), PATIENTLY).not.toContain('old')
-  await overflowWith(second)
-  scan.isHeld = false
+    const scan = prolongScans(line)
+    await overflowWith(first)
+    await expect.poll(() => valuesOf(first), PATIENTLY).not.toContain('old')
+    await overflowWith(second)
+    scan.isHeld = false
 
-  await expect.poll(() => writer.getStats().nodes[0].hints, PATIENTLY).toBe(0)
-  expect(await valuesOf(second)).not.toContain('old')
-  expect(await other.namespace('auth').get('session')).toBe('kept')
-})
+    await expect.poll(() => writer.getStats().nodes[0].hints, PATIENTLY).toBe(0)
+    expect(await valuesOf(second)).not.toContain('old')
+    expect(await other.namespace('auth').get('session')).toBe('kept')
+  },
+)

@@ -1,4 +1,4 @@
-/** A Redis that is full, cannot save or stalls costs the application no more than it must. */
+/** Tests that a Redis server that's full, can't save, or stalls affects the application as little as possible. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { promisify } from 'node:util'
 import type { Cache } from '@mtaio/core'
@@ -11,7 +11,7 @@ import { breakSnapshots, fillMemory, stall } from '#kit/faults/server-trouble.js
 import { IN_MEMORY, requireRedis, startRedisServer, temporaryFolder } from '#kit/servers/redis-server.js'
 import { command, startOneShardCluster, until } from '#kit/servers/redis-topologies.js'
 
-/** Only the trouble is to make a call fail, and not a busy machine. */
+/** Only the injected failure should make a call fail, not a busy machine. */
 const PATIENT = { operationTimeout: 30 }
 const LONG = 'x'.repeat(500)
 const numbered = (count: number) => Array.from({ length: count }, (_, i) => `k${i}`)
@@ -63,7 +63,7 @@ const REFUSING = {
 }
 
 describe.runIf(requireRedis()).each(Object.entries(REFUSING))('%s', (_, start) => {
-  it('keeps sessions, balances, counters and tokens whose change it refuses', async () => {
+  it('keeps the old values when it rejects a session save, a transaction, or a take', async () => {
     const { server, code, begin } = await start()
     const [cache, other] = [openCache([server], PATIENT), openCache([server], PATIENT)]
     const sessions = sessionsIn(cache)
@@ -82,7 +82,7 @@ describe.runIf(requireRedis()).each(Object.entries(REFUSING))('%s', (_, start) =
     }
   })
 
-  it('gets no key from refused writes, and goes on serving hits, also to a new client', async () => {
+  it('gains no keys from rejected writes, and keeps serving hits, even to a new client', async () => {
     const { server, code, begin } = await start()
     const cache = openCache([server], PATIENT)
     const downs = downsOf(cache)
@@ -104,7 +104,7 @@ describe.runIf(requireRedis()).each(Object.entries(REFUSING))('%s', (_, start) =
     expect([await openCache([server], PATIENT).get('outdated'), downs]).toEqual([undefined, []])
   })
 
-  it('gets deletions and invalidations, at the latest when it has room again', async () => {
+  it('applies deletes and invalidations, at the latest once it accepts writes again', async () => {
     const { server, begin } = await start()
     const [cache, other] = [openCache([server], PATIENT), openCache([server], PATIENT)]
     const keys = ['deleted', 'tagged', 'prefix:1']
@@ -125,41 +125,48 @@ describe.runIf(requireRedis()).each(Object.entries(REFUSING))('%s', (_, start) =
   })
 })
 
-it.runIf(requireRedis())('a full one of two independent servers gets no keys, and loses its older values', async () => {
-  const [full, free] = [await startRedisServer(), await startRedisServer()]
-  const cache = openCache([full, free], PATIENT)
-  await cache.with({ consistency: 'all' }).set('outdated', 'old')
-  await fillMemory(full)
-  for (const key of numbered(20)) {
-    await cache.set(key, LONG)
-    await cache.increment(`n${key}`)
-  }
-  await cache.set('outdated', LONG)
-  await cache.with({ consistency: 'all' }).getMany([...numbered(20), 'outdated'])
-  expect(await keysOn(full, 'mtaio:[a-z]*')).toEqual([])
-  expect(await openCache([full, free], PATIENT).get('outdated')).toBe(LONG)
-})
+it.runIf(requireRedis())(
+  'when one of two replicas is full, writes succeed, add no keys to it, and remove its stale values',
+  async () => {
+    const [full, free] = [await startRedisServer(), await startRedisServer()]
+    const cache = openCache([full, free], PATIENT)
+    await cache.with({ consistency: 'all' }).set('outdated', 'old')
+    await fillMemory(full)
+    for (const key of numbered(20)) {
+      await cache.set(key, LONG)
+      await cache.increment(`n${key}`)
+    }
+    await cache.set('outdated', LONG)
+    await cache.with({ consistency: 'all' }).getMany([...numbered(20), 'outdated'])
+    expect(await keysOn(full, 'mtaio:[a-z]*')).toEqual([])
+    expect(await openCache([full, free], PATIENT).get('outdated')).toBe(LONG)
+  },
+)
 
-it.runIf(requireRedis())('a server that refuses writes until the calls time out keeps their keys', async () => {
-  const server = await startRedisServer()
-  const proxy = await FaultProxy.open(server.port)
-  const cache = openCache([proxy], PATIENT)
-  const keys = numbered(20)
-  await cache.setMany(keys.map((key) => [key, 'once'] as const))
-  // Calls are repeated after this refusal. Over a slow line, an attempt just before the deadline would get no answer in time.
-  await command(server, 'CONFIG', 'SET', 'min-replicas-to-write', '1')
-  proxy.delay = 50
-  const hurried = cache.with({ timeout: 3 })
-  const calls = keys.flatMap((key, i) => [sleep(10 * i).then(() => hurried.take(key)), hurried.increment(`n${key}`)])
-  const codes = await Promise.all(calls.map((call) => call.catch(({ code }) => code)))
-  expect(codes).toContain('NOREPLICAS')
-  expect(codes).not.toContain('UNKNOWN_OUTCOME')
-  await command(server, 'CONFIG', 'SET', 'min-replicas-to-write', '0')
-  expect([...(await cache.getMany(keys)).values()]).toEqual(keys.map(() => 'once'))
-})
+it.runIf(requireRedis())(
+  "take keeps its key and doesn't report UNKNOWN_OUTCOME if the server rejects writes until the timeout",
+  async () => {
+    const server = await startRedisServer()
+    const proxy = await FaultProxy.open(server.port)
+    const cache = openCache([proxy], PATIENT)
+    const keys = numbered(20)
+    await cache.setMany(keys.map((key) => [key, 'once'] as const))
+    // Calls are retried after this error. On a slow connection, an attempt just before the deadline wouldn't get a
+    // response in time.
+    await command(server, 'CONFIG', 'SET', 'min-replicas-to-write', '1')
+    proxy.delay = 50
+    const hurried = cache.with({ timeout: 3 })
+    const calls = keys.flatMap((key, i) => [sleep(10 * i).then(() => hurried.take(key)), hurried.increment(`n${key}`)])
+    const codes = await Promise.all(calls.map((call) => call.catch(({ code }) => code)))
+    expect(codes).toContain('NOREPLICAS')
+    expect(codes).not.toContain('UNKNOWN_OUTCOME')
+    await command(server, 'CONFIG', 'SET', 'min-replicas-to-write', '0')
+    expect([...(await cache.getMany(keys)).values()]).toEqual(keys.map(() => 'once'))
+  },
+)
 
-describe.runIf(requireRedis())('a server that stalls', () => {
-  it('keeps the sessions whose save has timed out, and loses the copies', async () => {
+describe.runIf(requireRedis())('when the server stalls', () => {
+  it('a timed-out session save keeps the session, but a timed-out set removes the cached value', async () => {
     const server = await startRedisServer()
     const proxy = await FaultProxy.open(server.port)
     const [cache, other] = [openCache([proxy], PATIENT), openCache([server], PATIENT)]
@@ -168,7 +175,7 @@ describe.runIf(requireRedis())('a server that stalls', () => {
     await Promise.all(['loaded', 'replaced'].map((id) => sessionsIn(cache).set(id, sessionOf())))
     await cache.set('copy', 'old')
     const loaded = await sessions.get('loaded')
-    // Reads are answered, so that the save gets as far as its write.
+    // Reads still succeed, so that the save gets as far as its write.
     await command(server, 'CLIENT', 'PAUSE', 60_000, 'WRITE')
     const saves = await Promise.allSettled([
       sessions.set('loaded', Object.assign(loaded, { cart: 1 })),
@@ -182,7 +189,7 @@ describe.runIf(requireRedis())('a server that stalls', () => {
     expect(await other.get('copy')).toBeUndefined()
   })
 
-  it('is waited for by a call with a longer timeout, while other calls fail at once', async () => {
+  it('calls with a long timeout wait for it and succeed, while calls with the default timeout fail', async () => {
     const server = await startRedisServer()
     const cache = openCache([server], { operationTimeout: 0.5 })
     const patient = cache.with({ timeout: 60 })
@@ -203,7 +210,7 @@ describe.runIf(requireRedis())('a server that stalls', () => {
 })
 
 describe.runIf(requireRedis())('a healthy server', () => {
-  it('does not count as down, and keeps its connection, when timeouts are shorter than a round trip', async () => {
+  it("isn't marked down or reconnected when call timeouts are shorter than a round trip", async () => {
     const proxy = await FaultProxy.open((await startRedisServer()).port)
     const cache = openCache([proxy], PATIENT)
     const downs = downsOf(cache)
@@ -219,7 +226,7 @@ describe.runIf(requireRedis())('a healthy server', () => {
     expect([downs, cache.getStats().degraded, proxy.accepted - accepted]).toEqual([[], 0, 0])
   })
 
-  it('is read while deletions of other keys are queued for it', async () => {
+  it('still serves hits while a delete of another key is in the retry queue', async () => {
     const proxy = await FaultProxy.open((await startRedisServer()).port)
     let refuses = false
     proxy.refuse = ([name]) => (refuses && name!.startsWith('EVAL') ? 'NOREPLICAS Not enough good replicas' : undefined)

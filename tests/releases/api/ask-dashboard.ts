@@ -1,4 +1,4 @@
-/** Starts the dashboard of an `mtaio` command, and reports how it answers. */
+/** Starts the dashboard of an `mtaio` command, and reports its responses. */
 import { spawn } from 'node:child_process'
 import { createInterface } from 'node:readline'
 import type { RecordedApi } from '../recorded.js'

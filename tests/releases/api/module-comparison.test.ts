@@ -1,4 +1,4 @@
-/** Which changes of a declaration count as a break, and after which ones the earlier declaration must be kept. */
+/** Tests which declaration changes count as breaking, and which ones require keeping the earlier release's report. */
 import ts from 'typescript'
 import { describe, expect, it } from 'vitest'
 import { ModuleComparison } from './module-comparison.js'
@@ -94,7 +94,7 @@ const comparison = new ModuleComparison({
 })
 const breaksOf = (name: string) => comparison.breaks('/released.d.ts', `/${name}.d.ts`, 'the module')
 
-/** Three releases in a row. No step breaks a program, as far as the comparison sees, but the two together do. */
+/** Three consecutive releases. Neither step is reported as breaking, but the two together are. */
 const NOT_TRANSITIVE: [name: string, first: string, second: string, third: string][] = [
   ['a result of any type', 'function f(): string', 'function f(): any', 'function f(): number'],
   ['a type that no function uses', "type A = 'a'", 'type A = string', "type A = 'b'"],
@@ -128,24 +128,27 @@ function changesOf(before: string, after: string, demand: Demand): string[] {
   return comparison.breaks('/before.d.ts', '/after.d.ts', 'the module')
 }
 
-describe('a later release', () => {
-  it.each(NOT_TRANSITIVE)('does not cover an earlier one with %s', (_name, first, second, third) => {
-    expect([changesOf(first, second, 'compatible'), changesOf(second, third, 'compatible')]).toEqual([[], []])
-    expect(changesOf(first, third, 'compatible')).not.toEqual([])
-    expect(changesOf(first, second, 'covered')).not.toEqual([])
-  })
+describe("a later release's API report", () => {
+  it.each(NOT_TRANSITIVE)(
+    "can't replace an earlier report if that would hide a future breaking change: %s",
+    (_name, first, second, third) => {
+      expect([changesOf(first, second, 'compatible'), changesOf(second, third, 'compatible')]).toEqual([[], []])
+      expect(changesOf(first, third, 'compatible')).not.toEqual([])
+      expect(changesOf(first, second, 'covered')).not.toEqual([])
+    },
+  )
 
-  it('covers the parameters that it declares as a tuple', () => {
+  it('can replace an earlier report if parameters only became a rest tuple', () => {
     const tuple = 'function f(...all: [a: string, b: string]): void'
     expect(changesOf('function f(a: string, b: string): void', tuple, 'covered')).toEqual([])
     expect(changesOf(tuple, 'function f(a?: string): void', 'compatible')).toEqual(['f(all[1]) is gone'])
   })
 })
 
-describe('a program keeps working with', () => {
+describe('the API comparison reports no breaking change for', () => {
   it.each(HARMLESS)('%s', (name) => expect(breaksOf(name)).toEqual([]))
 })
 
-describe('a program breaks with', () => {
+describe('the API comparison reports a breaking change for', () => {
   it.each(BREAKING)('%s', (name, _before, _after, says) => expect(breaksOf(name).join('\n')).toContain(says))
 })

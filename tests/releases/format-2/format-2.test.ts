@@ -1,6 +1,6 @@
 /**
- * Format 2 is written as release 1.0.0 wrote it, so that its clients can share a cache with today's. A failure here means that
- * stored bytes would change. The sample is never recorded again.
+ * Format 2 must be written exactly as release 1.0.0 wrote it, so that its clients can share a cache with current ones.
+ * A failure here means that the stored bytes would change. Never rerecord the sample.
  */
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
@@ -11,7 +11,7 @@ import { EXPECTED, RECORDING, type Recording, record, replay } from './sample.js
 const recorded: Recording = JSON.parse(readFileSync(RECORDING, 'utf8'))
 const isMarker = (key: string) => /#\/\/(space|spare|tag)/.test(key)
 
-/** The bytes in hexadecimal, with zeros for what depends on the time, on chance or on the version of zlib. */
+/** Returns the bytes in hexadecimal, with zeros for those that depend on time, randomness, or the zlib version. */
 function fixedPartOf({ key, base64, ttl }: StoredKey): string {
   let bytes = Buffer.from(base64, 'base64')
   if (isMarker(key)) bytes.fill(0)
@@ -26,17 +26,17 @@ function fixedPartOf({ key, base64, ttl }: StoredKey): string {
   return `${key} ${ttl === undefined ? 'stays' : 'expires'} ${bytes.toString('hex')}`
 }
 
-it('the recorded keys are read', async () => {
+it('the current build reads the format 2 sample that release 1.0.0 wrote', async () => {
   expect(await replay(recorded.keys)).toStrictEqual(EXPECTED)
 })
 
-it('the same keys and bytes are written', async () => {
+it('the current build writes the same keys and bytes for the format 2 sample as release 1.0.0', async () => {
   const { keys, slotted } = await record()
   expect(keys.map(fixedPartOf)).toEqual(recorded.keys.map(fixedPartOf))
   expect(slotted).toEqual(recorded.slotted)
 })
 
-it('each field of a marker is where it was', () => {
+it('every marker field has the same byte offset as in release 1.0.0', () => {
   const markers = recorded.keys.filter(({ key }) => isMarker(key))
   expect(markers.length).toBeGreaterThan(8)
   for (const { base64 } of markers) {

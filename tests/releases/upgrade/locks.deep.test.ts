@@ -7,7 +7,7 @@ import { oldBuild } from '../old-build.js'
 
 const { core, distributed } = await oldBuild('1.4.0')
 
-it.runIf(requireRedis())('a lock has one holder among clients of 1.4.0 and of today', async () => {
+it.runIf(requireRedis())('a lock is exclusive between a 1.4.0 client and a current client', async () => {
   const server = await startRedisServer()
   const cache = openCache([server], { operationTimeout: 20, nearCache: true })
   const old: Cache = distributed.createCache(`redis://127.0.0.1:${server.port}`, { operationTimeout: 20 })

@@ -1,4 +1,4 @@
-/** Today's scripts as they are, beside the clients and embedded servers of the latest releases. */
+/** Tests the unmodified current scripts with clients and embedded servers of recent releases. */
 import { CacheNode, DistributedCache } from '@mtaio/distributed'
 import { expect, it, onTestFinished } from 'vitest'
 import { logCommands } from '#kit/clients/command-log.js'
@@ -38,7 +38,7 @@ async function afterFallback(version: keyof typeof releases) {
 }
 
 it.for(['1.2.0', '1.3.0'] as const)(
-  'after one fallback, a server of %s gets no script that it lacks',
+  "once a client has fallen back to a %s server's scripts, an increment takes one script call",
   async (version) => {
     const { cache, scripts } = await afterFallback(version)
     expect(await cache.increment('n')).toBe(1)
@@ -49,20 +49,23 @@ it.for(['1.2.0', '1.3.0'] as const)(
 it.for([
   ['1.2.0', false],
   ['1.3.0', true],
-] as const)('a server of %s increments and touches in one script: %s', async ([version, isFolded]) => {
-  const { cache, scripts } = await afterFallback(version)
-  await Promise.all([cache.increment('n'), cache.increment('n'), cache.touch('n', 900), cache.increment('n')])
-  expect(new Set(scripts().map((digest) => digest === INCREMENT.sha1))).toEqual(new Set([isFolded]))
-  expect(await cache.get('n')).toBe(3)
-  expect(await cache.ttl('n')).toBeGreaterThan(100)
-})
+] as const)(
+  'concurrent increments and a touch all apply on a %s server (combined in one script: %s)',
+  async ([version, isFolded]) => {
+    const { cache, scripts } = await afterFallback(version)
+    await Promise.all([cache.increment('n'), cache.increment('n'), cache.touch('n', 900), cache.increment('n')])
+    expect(new Set(scripts().map((digest) => digest === INCREMENT.sha1))).toEqual(new Set([isFolded]))
+    expect(await cache.get('n')).toBe(3)
+    expect(await cache.ttl('n')).toBeGreaterThan(100)
+  },
+)
 
 it.runIf(requireRedis()).for<[string, () => Promise<Server>]>([
   ['Redis', () => startRedisServer()],
   ['a Redis Cluster', async () => (await startOneShardCluster()).servers[0]!],
   ['an embedded server of 1.3.0', () => start(releases['1.3.0'].CacheNode)],
   ['an embedded server of today', () => start(CacheNode)],
-])("on %s, clients of 1.3.0 and of today read and invalidate each other's tagged entries", async ([, startServer]) => {
+])("on %s, 1.3.0 and current clients read and invalidate each other's tagged entries", async ([, startServer]) => {
   const server = await startServer()
   const [today, old] = [connect(server), connect(server, releases['1.3.0'].DistributedCache)]
   const keys = Array.from({ length: 80 }, (_, id) => `user:${id}`)

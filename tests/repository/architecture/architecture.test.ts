@@ -7,7 +7,7 @@ import * as rules from './rules.js'
 
 const root = fileURLToPath(new URL('../../..', import.meta.url))
 
-/** A made-up graph: path → what its file says. */
+/** Builds an import graph from a map of paths to source text. */
 function graphOf(files: Record<string, string>): Graph {
   const graph = new Map()
   for (const [path, text] of Object.entries(files)) {
@@ -22,7 +22,7 @@ function graphOf(files: Record<string, string>): Graph {
 describe('the packages', () => {
   const graph = readGraph(root)
 
-  it('are read: the graph has every package, and arrows between and within them', () => {
+  it('all appear in the import graph, with their internal and cross-package imports', () => {
     const packages = new Set([...graph.keys()].map(rules.packageOf))
     expect([...packages].sort()).toEqual(['core', 'decorators', 'distributed', 'exceptions', 'policies'])
     const arrows = [...graph.values()].flatMap((file) => file.imports.filter((path) => graph.has(path)))
@@ -30,19 +30,19 @@ describe('the packages', () => {
     expect(graph.get('packages/core/src/index.ts')!.imports).toContain('packages/exceptions/src/index.ts')
   })
 
-  it('import only packages below them', () => expect(rules.packageArrows(graph)).toEqual([]))
-  it('keep the forbidden imports between modules', () => expect(rules.nevers(graph)).toEqual([]))
-  it('keep the layers of distributed in their order', () => expect(rules.layers(graph)).toEqual([]))
-  it('keep sockets out of the front', () => expect(rules.seam(graph)).toEqual([]))
-  it('ask the transport about its topology in one place', () => expect(rules.topology(graph)).toEqual([]))
-  it('keep old formats behind RecordFormat', () => expect(rules.oldFormats(graph)).toEqual([]))
+  it('import only lower-level packages', () => expect(rules.packageArrows(graph)).toEqual([]))
+  it('have no forbidden imports between modules', () => expect(rules.nevers(graph)).toEqual([]))
+  it('respect the layer order in @mtaio/distributed', () => expect(rules.layers(graph)).toEqual([]))
+  it('keep sockets out of the shared cache layer', () => expect(rules.seam(graph)).toEqual([]))
+  it('inspect the Redis topology in only one place', () => expect(rules.topology(graph)).toEqual([]))
+  it('access legacy formats only through RecordFormat', () => expect(rules.oldFormats(graph)).toEqual([]))
   it('keep pure modules free of clocks, randomness and timers', () => expect(rules.purity(graph)).toEqual([]))
-  it('run everywhere: core, policies and exceptions use nothing of one runtime', () =>
+  it('use no runtime-specific APIs in core, policies, and exceptions', () =>
     expect(rules.portability(graph)).toEqual([]))
-  it('use nothing that fake timers or jsdom take away', () => expect(rules.testRunners(graph)).toEqual([]))
-  it('import no file that is not there', () => expect(rules.resolved(graph)).toEqual([]))
-  it('have no circle of files', () => expect(rules.fileCircles(graph)).toEqual([]))
-  it('have no circle of folders', () => expect(rules.folderCircles(graph)).toEqual([]))
+  it('avoid globals that fake timers or jsdom disable', () => expect(rules.testRunners(graph)).toEqual([]))
+  it('have no unresolved imports', () => expect(rules.resolved(graph)).toEqual([]))
+  it('have no import cycles between files', () => expect(rules.fileCircles(graph)).toEqual([]))
+  it('have no import cycles between folders', () => expect(rules.folderCircles(graph)).toEqual([]))
 })
 
 it('the simulator has no import cycle', () => {
@@ -51,8 +51,8 @@ it('the simulator has no import cycle', () => {
   expect(rules.fileCircles(graph)).toEqual([])
 })
 
-describe('the reader', () => {
-  it('sees imports of every form, types included, and none in comments and strings', () => {
+describe('parseSource', () => {
+  it('finds every form of import, including type imports, but ignores comments and strings', () => {
     const file = parseSource(
       'a.ts',
       `import one from 'one'
@@ -70,7 +70,7 @@ describe('the reader', () => {
     expect(file.imports).toEqual(['one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight'])
   })
 
-  it('tells a global from a property, a parameter and a method of the same name', () => {
+  it('distinguishes a global from a property, parameter, or method with the same name', () => {
     const globalsOf = (text: string) => parseSource('a.ts', text, (specifier) => specifier).globals
     expect(globalsOf('setTimeout(f, 1)')).toContain('setTimeout')
     expect(globalsOf('const now = Date.now()')).toContain('Date.now')
@@ -81,7 +81,7 @@ describe('the reader', () => {
   })
 })
 
-describe('each rule can fail', () => {
+describe('the architecture rules', () => {
   const cases: [what: string, rule: rules.Rule, broken: Record<string, string>, says: RegExp][] = [
     [
       'an import in the wrong direction between packages',
@@ -319,11 +319,11 @@ describe('each rule can fail', () => {
       /cache\.ts, packages\/core\/src\/one/,
     ],
   ]
-  it.each(cases)('on %s', (_what, rule, broken, says) => {
+  it.each(cases)('report a violation for %s', (_what, rule, broken, says) => {
     expect(rule(graphOf(broken)).join('\n')).toMatch(says)
   })
 
-  it('and none fails for a valid graph', () => {
+  it('report no violations for a valid import graph', () => {
     const graph = graphOf({
       'packages/exceptions/src/index.ts': 'export class E extends Error {}',
       'packages/policies/src/lru.ts': `import 'packages/exceptions/src/index.ts'`,
@@ -345,7 +345,7 @@ describe('each rule can fail', () => {
     }
   })
 
-  it('circles are found whatever their length, and a tree has none', () => {
+  it('detect cycles of any length, and none in an acyclic graph', () => {
     expect(
       circlesOf(
         new Map([

@@ -1,4 +1,4 @@
-/** The gate for a rollout in docs/clusters.md, run as it is printed. */
+/** Runs the script in docs/clusters.md that pauses a rollout until the replicas are resynced. */
 import { spawn } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { expect, it, vi } from 'vitest'
@@ -9,13 +9,13 @@ import { startRestartable } from '#kit/servers/restartable-server.js'
 
 const PAGE = readFileSync(new URL('../../../docs/clusters.md', import.meta.url), 'utf8')
 const GATE = /```sh\n([^`]*doctor[^`]*)```/.exec(PAGE)![1]!
-/** `npx mtaio` is the command of the sources. It first prints its arguments, which tell for which cache the gate waits. */
+/** Runs `npx mtaio` from source. It first prints its arguments, which show which cache the script is waiting for. */
 const NPX = 'npx() { shift; echo "$*" >&2; "$NODE" "$COMMAND" "$@"; }'
 const KEYS = Array.from({ length: 20 }, (_, index) => `key ${index}`)
 const SOON = { timeout: 60_000, interval: 100 }
 const mtaio = useCommand()
 
-it.runIf(requireRedis())('the gate opens only when each cache is refilled', async () => {
+it.runIf(requireRedis())('the documented rollout script waits until every cache is resynced', async () => {
   const [a, b] = await Promise.all([startRestartable(), startRestartable()])
   const open = (namespace: string) => openCache([a, b], { namespace, operationTimeout: 20 })
   const names = ['shop', 'sessions']

@@ -1,4 +1,4 @@
-/** The table for users of the Python API in docs/migration.md. Each row's test gets the code that the row prints. */
+/** Tests the Python migration table in docs/migration.md. Each test receives the code from its row. */
 import * as core from '@mtaio/core'
 import { withCache } from '@mtaio/decorators'
 import { CacheNode, DistributedCache } from '@mtaio/distributed'
@@ -84,12 +84,12 @@ const PROOFS: Record<string, (code: string) => Promise<void>> = {
   },
 }
 
-it('the differences that the text above the table names hold', async () => {
+it('eviction, getMany, and statistics behave as the Python migration guide describes', async () => {
   const gate = new Gate()
   const cache = new TTLCache({ maxSize: 2, onEvicted: () => gate.pass() })
   for (const key of ['replaced', 'idle']) await cache.set(key, 1)
   await cache.set('replaced', 2)
-  // This write ends although its callback has not.
+  // This write resolves while its eviction callback is still pending.
   await cache.set('new', 1)
   await gate.reached
   gate.open()
@@ -101,8 +101,10 @@ it('the differences that the text above the table names hold', async () => {
   expect(cache.getStats().hits).toBe(0)
 })
 
-it('each row has a test', () => expect(ROWS.map(([python]) => python![0])).toEqual(Object.keys(PROOFS)))
+it('every row of the Python migration table has a test', () =>
+  expect(ROWS.map(([python]) => python![0])).toEqual(Object.keys(PROOFS)))
 
-it.each(ROWS.map(([python, ours]) => [python![0]!, ours![0]!]))('%s becomes %s', (python, ours) =>
-  PROOFS[python]!(ours),
+it.each(ROWS.map(([python, ours]) => [python![0]!, ours![0]!]))(
+  "the documented equivalent of Python's %s works: %s",
+  (python, ours) => PROOFS[python]!(ours),
 )

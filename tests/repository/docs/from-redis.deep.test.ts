@@ -1,4 +1,4 @@
-/** The table of Redis commands in docs/migration.md. ioredis sends each row's command, and a cache makes its call. */
+/** Tests the Redis command table in docs/migration.md, by comparing each ioredis command with its cache equivalent. */
 import type { Cache } from '@mtaio/core'
 import { CacheConnectionError } from '@mtaio/exceptions'
 import { Redis } from 'ioredis'
@@ -34,7 +34,7 @@ const RESULTS: Record<string, [absent: unknown, present: unknown]> = {
 
 const caches = sharedCaches()
 
-describe.runIf(KINDS.includes('Redis'))('coming from a Redis client', () => {
+describe.runIf(KINDS.includes('Redis'))('the guide to migrating from a Redis client', () => {
   let redis: Redis
   beforeEach(async () => {
     redis = new Redis(caches.redis().port, '127.0.0.1')
@@ -56,7 +56,7 @@ describe.runIf(KINDS.includes('Redis'))('coming from a Redis client', () => {
   }
 
   describe.each([false, true])('the keys exist: %s', (exist) => {
-    it.each(ROWS)('%j leaves what %s leaves', async (commands, call) => {
+    it.each(ROWS)('the Redis commands %j have the same effect as %s', async (commands, call) => {
       const [cache, other] = await caches.open('Redis')
       if (exist) await Promise.all(KEYS.flatMap((key) => [redis.set(key, 1), other.set(key, 1, Infinity)]))
       // The second command of a row is for a new key.
@@ -72,7 +72,7 @@ describe.runIf(KINDS.includes('Redis'))('coming from a Redis client', () => {
     })
   })
 
-  it('the traps are as the table describes them', async () => {
+  it("delete takes only one key, expire acts immediately, and prefixes don't support wildcards", async () => {
     const [cache, other] = await caches.open('Redis')
     await cache.setMany(KEYS.map((key) => [key, 1] as const))
     await evaluate("await cache.delete('a', 'b')", { cache })
@@ -82,7 +82,7 @@ describe.runIf(KINDS.includes('Redis'))('coming from a Redis client', () => {
     expect((await listOf(other.keys())).sort()).toEqual(['b', 'user:1'])
   })
 
-  it('a counter expires by default, and an entity needs the JSON codec', async () => {
+  it('a counter expires by default, and an unregistered class instance needs the JSON codec', async () => {
     class User {
       id = 7
     }
@@ -95,13 +95,13 @@ describe.runIf(KINDS.includes('Redis'))('coming from a Redis client', () => {
     expect(await json.get('user')).toStrictEqual({ id: 7 })
   })
 
-  it("a namespace that is the old client's prefix overwrites its values", async () => {
+  it("the cache overwrites the Redis client's values if its namespace equals their key prefix", async () => {
     await redis.set('app:key', 'old')
     await openCache([caches.redis()], { operationTimeout: 20, namespace: 'app' }).set('key', 'new')
     expect(await redis.get('app:key')).not.toBe('old')
   })
 
-  it('in a stall getOrSet answers, get rejects, and a view with a longer timeout waits', async () => {
+  it('while Redis stalls, getOrSet calls the loader, get rejects, and a longer timeout waits', async () => {
     const server = await startRedisServer()
     const cache = openCache([server], { operationTimeout: '200ms' })
     const patient = cache.with({ timeout: '1m' })
@@ -114,7 +114,7 @@ describe.runIf(KINDS.includes('Redis'))('coming from a Redis client', () => {
     expect(await waiting).toBe('stored')
   })
 
-  it('a failed set deletes the old value, unless that is an original', async () => {
+  it('a failed set deletes the previous value, except in an `originals` namespace', async () => {
     const server = await startRedisServer()
     const cache = openCache([server], { operationTimeout: 20 })
     const both = [cache, cache.namespace('tokens', { originals: true })]
@@ -124,7 +124,7 @@ describe.runIf(KINDS.includes('Redis'))('coming from a Redis client', () => {
     expect(await Promise.all(both.map((each) => each.get('key')))).toEqual([undefined, 'old'])
   })
 
-  it('the cache and the old client neither read nor delete the values of each other', async () => {
+  it("the cache and a plain Redis client don't read or delete each other's values", async () => {
     const [cache] = await caches.open('Redis')
     await redis.set('a', 'old')
     await cache.set('b', 'new')

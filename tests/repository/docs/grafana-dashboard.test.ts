@@ -1,4 +1,4 @@
-/** The Grafana dashboard asks for metrics and labels as `collectCaches` names them, and leaves none out. */
+/** Checks that the Grafana dashboard uses the metric and label names from `collectCaches`, and covers every metric. */
 import { readFileSync } from 'node:fs'
 import { TTLCache } from '@mtaio/core'
 import { collectCaches } from '@mtaio/core/prometheus'
@@ -34,21 +34,24 @@ async function metricsOf(): Promise<Map<string, readonly string[]>> {
   )
 }
 
-it.each(panels.map(({ title, targets }) => [title, targets] as const))('%s', async (_title, targets) => {
-  const metrics = await metricsOf()
-  for (const { expr } of targets) {
-    const selectors = [...expr.matchAll(/\b(cache_\w+)\{([^}]*)\}/g)]
-    expect(selectors).not.toEqual([])
-    for (const [, name, matchers] of selectors) {
-      const grouped = [...expr.matchAll(/ by \(([^)]*)\)/g)].flatMap(([, labels]) => labels!.split(', '))
-      const matched = [...matchers!.matchAll(/(\w+)=/g)].map(([, label]) => label!)
-      expect([...metrics.keys()]).toContain(name)
-      expect(metrics.get(name!)).toEqual(expect.arrayContaining([...matched, ...grouped]))
+it.each(panels.map(({ title, targets }) => [title, targets] as const))(
+  'the Grafana panel "%s" queries only metrics and labels that exist',
+  async (_title, targets) => {
+    const metrics = await metricsOf()
+    for (const { expr } of targets) {
+      const selectors = [...expr.matchAll(/\b(cache_\w+)\{([^}]*)\}/g)]
+      expect(selectors).not.toEqual([])
+      for (const [, name, matchers] of selectors) {
+        const grouped = [...expr.matchAll(/ by \(([^)]*)\)/g)].flatMap(([, labels]) => labels!.split(', '))
+        const matched = [...matchers!.matchAll(/(\w+)=/g)].map(([, label]) => label!)
+        expect([...metrics.keys()]).toContain(name)
+        expect(metrics.get(name!)).toEqual(expect.arrayContaining([...matched, ...grouped]))
+      }
     }
-  }
-})
+  },
+)
 
-it('every metric has a panel', async () => {
+it('every exported metric appears in the Grafana dashboard', async () => {
   const shown = JSON.stringify(panels)
   const missing = [...(await metricsOf()).keys()].filter((name) => !shown.includes(name.replace(/_sum$/, '_count')))
   expect(missing).toEqual([])

@@ -31,7 +31,7 @@ describe.runIf(requireRedis())('the TSDoc examples', () => {
     expect((await runRecipe(load, reader)).user.name).toBe('Ada')
   })
 
-  it('keeps two copies of the getOrSetMany example apart in one cache', async () => {
+  it('avoids key collisions when the getOrSetMany example is reused for another entity type', async () => {
     const [first, second] = await twoClients()
     expect((await runRecipe(loadMany, first)).users).toEqual((await runRecipe(loadMany, second)).users)
     expect(first.db.findUsers).toHaveBeenCalledOnce()

@@ -1,4 +1,4 @@
-/** What the manual advises for an application that is edited or shut down. */
+/** Tests the documented recipes for code changes during development and for graceful shutdown. */
 import { EventEmitter, once } from 'node:events'
 import { Agent, createServer, get, type IncomingMessage, type ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
@@ -15,17 +15,20 @@ const caches = sharedCaches()
 it.runIf(KINDS.includes('Redis')).each([
   ['development', 'edited'],
   ['production', 'first'],
-])('in %s, an edited function returns the %s result', async (NODE_ENV, expected) => {
-  const recipe = blockWith('frameworks.md', 'enabled:').replace(/^import.*export const cache =/s, 'return')
-  const process = { env: { NODE_ENV, CACHE_URL: caches.redis().address } }
-  const run = async (source: () => Promise<string>) => {
-    const cache = await evaluate<Cache>(recipe, { createCache, process })
-    await cache.start()
-    return withCache(cache, { namespace: NODE_ENV })(source)().finally(() => cache.close())
-  }
-  await run(async () => 'first')
-  expect(await run(async () => 'edited')).toBe(expected)
-})
+])(
+  'with the documented %s setup, a memoized function returns the %s result after a code edit',
+  async (NODE_ENV, expected) => {
+    const recipe = blockWith('frameworks.md', 'enabled:').replace(/^import.*export const cache =/s, 'return')
+    const process = { env: { NODE_ENV, CACHE_URL: caches.redis().address } }
+    const run = async (source: () => Promise<string>) => {
+      const cache = await evaluate<Cache>(recipe, { createCache, process })
+      await cache.start()
+      return withCache(cache, { namespace: NODE_ENV })(source)().finally(() => cache.close())
+    }
+    await run(async () => 'first')
+    expect(await run(async () => 'edited')).toBe(expected)
+  },
+)
 
 describe.each(KINDS)('graceful shutdown with %s', (kind) => {
   /** Starts a server that has one keep-alive client. The recipe's deadline only passes when the test says so. */

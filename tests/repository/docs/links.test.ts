@@ -1,4 +1,4 @@
-/** Every link of a page to a file of this repository works, and every path in backquotes exists. */
+/** Checks that the docs' links to repository files, and their paths in backticks, point to files that exist. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -7,7 +7,7 @@ import { expect, it } from 'vitest'
 const root = fileURLToPath(new URL('../../..', import.meta.url))
 const inFolder = (folder: string) =>
   readdirSync(join(root, folder)).flatMap((name) => (name.endsWith('.md') ? [join(folder, name)] : []))
-/** The pages that stand beside the code which they describe. */
+/** Returns the Markdown files inside a source folder. */
 const besideCode = (folder: string): string[] =>
   readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' }).flatMap((name) =>
     name.endsWith('.md') ? [join(folder, name)] : [],
@@ -34,14 +34,14 @@ function pathsOf(markdown: string): string[] {
   return named.map(([, path]) => path!)
 }
 
-it.each(pages)('%s', (page) => {
+it.each(pages)('%s has no broken links or paths to repository files', (page) => {
   const markdown = readFileSync(join(root, page), 'utf8')
   const lost = linksOf(markdown).filter((target) => !existsSync(join(root, dirname(page), target)))
   const gone = pathsOf(markdown).filter((path) => !existsSync(join(root, path)))
   expect([...lost, ...gone]).toEqual([])
 })
 
-it('reads links in prose, and none in code', () => {
+it('the link checker finds relative links in prose, and ignores links in code', () => {
   const markdown =
     'a [b](c.md#d), [e](https://example.org) and [f](#g)\n\n```ts\nh[i](j)\n```\n\n`[k](l)` `docs/m.md`\n'
   expect(linksOf(markdown)).toEqual(['c.md'])

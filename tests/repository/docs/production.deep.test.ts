@@ -1,4 +1,4 @@
-/** The snippets of docs/production.md, run against such servers. */
+/** Runs the snippets in docs/production.md against real servers that are configured as the page describes. */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -33,7 +33,7 @@ function snippetWith(text: string, own: readonly (readonly [string, string])[]):
 }
 
 describe.runIf(requireRedis())('docs/production.md', () => {
-  it('shows how servers behind TLS and passwords are used', async () => {
+  it('the TLS example connects to servers that require certificates and passwords', async () => {
     const certificate = makeCertificate()
     const servers = await Promise.all([startSecureServer(certificate), startSecureServer(certificate)])
     closers.push(...servers.map((server) => () => server.stop()))

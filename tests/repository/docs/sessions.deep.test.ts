@@ -161,7 +161,7 @@ describe.runIf(requireRedis())('on one Redis server', () => {
     expect([errors, send.mock.calls]).toEqual([[expect.any(CacheConnectionError)], []])
   })
 
-  it('a full server keeps sessions and counters, and still logs users out', async () => {
+  it('an out-of-memory server keeps sessions and counters, and still logs users out', async () => {
     const server = await startRedisServer()
     const cache = openCache([server], { operationTimeout: 20 })
     const { sessions, logIn, updateSession, logOutEverywhere } = await loginsIn(cache)
@@ -194,7 +194,7 @@ describe.runIf(requireRedis())('on one Redis server', () => {
     expect([await runJob('counters.md', restarted, send), send.mock.calls.length]).toEqual([[], 1])
   })
 
-  it('the printed ACL permits sessions, counters, and locks', async () => {
+  it('the documented ACL permits sessions, counters, and locks', async () => {
     const page = readFileSync(new URL('../../../docs/production.md', import.meta.url), 'utf8')
     const file = join(temporaryFolder(), 'users.acl')
     writeFileSync(file, /user app on .*/.exec(page)![0])

@@ -23,11 +23,11 @@ function pages(): string[] {
   return [...readmes, ...docs].filter((page) => existsSync(join(root, page)))
 }
 
-it('the pages have snippets', () => {
+it('finds code snippets in the documentation', () => {
   expect(new Set(snippets.map(({ page }) => page))).toContain('packages/core/README.md')
 })
 
-describe('the snippets compile', () => {
+describe('documentation snippets compile', () => {
   let complaints: Map<Snippet, string[]>
   beforeAll(() => {
     complaints = typeCheck(root, snippets)
@@ -38,11 +38,11 @@ describe('the snippets compile', () => {
   })
 })
 
-it('the snippets have no syntax that Node 20 and 22 lack', () => {
+it('no documentation snippet contains `await using`, which Node.js 20 and 22 lack', () => {
   expect(snippets.filter(({ code }) => code.includes('await using')).map(nameOf)).toEqual([])
 })
 
-describe('the snippets run', () => {
+describe('documentation snippets run without errors', () => {
   const running = snippets.filter(({ runs }) => runs)
   it.each(running.map((snippet) => [nameOf(snippet), snippet] as const))('%s', async (_name, snippet) => {
     const { ok, output } = await withNodes(snippet, (here) => runSnippet(root, here, workspaceAlias))
@@ -50,14 +50,14 @@ describe('the snippets run', () => {
   })
 })
 
-describe('these tests notice', () => {
+describe('the snippet test harness', () => {
   const snippet = (code: string, setup = ''): Snippet => ({ page: 'made-up.md', line: 7, setup, code, runs: true })
 
-  it('a snippet of another language, which is none', () => {
+  it("ignores code blocks that aren't TypeScript", () => {
     expect(snippetsOf('a.md', '```js\n1\n```\n\n```\n2\n```\n')).toEqual([])
   })
 
-  it('where a snippet stands, what is put in front of it, and that it is not to be run', () => {
+  it("extracts a snippet's line number, hidden setup code, and no-run flag", () => {
     const page =
       '# A\n\n<!-- snippet\ndeclare const a: number\n-->\n\n```ts no-run\na\n```\n\n- b\n\n  ```ts\n  {\n    1\n  }\n  ```\n'
     expect(snippetsOf('a.md', page)).toEqual([
@@ -66,7 +66,7 @@ describe('these tests notice', () => {
     ])
   })
 
-  it('that a snippet goes on from the one before', () => {
+  it('uses the preceding snippets as setup for a snippet marked "continued"', () => {
     const [, second, third] = snippetsOf(
       'a.md',
       '```ts\n1\n```\n\n```ts continued\n2\n```\n\n```ts continued no-run\n3\n```',
@@ -75,12 +75,12 @@ describe('these tests notice', () => {
     expect(third).toEqual({ page: 'a.md', line: 10, setup: '1\n2\n', code: '3\n', runs: false })
   })
 
-  it('a fence that never ends, and a mark that means nothing', () => {
+  it('throws on an unclosed code block or an unknown flag', () => {
     expect(() => snippetsOf('a.md', 'x\n```ts\n1\n')).toThrow('a.md:2')
     expect(() => snippetsOf('a.md', '```ts norun\n1\n```\n')).toThrow('"norun"')
   })
 
-  it('code that does not compile, by its line on the page', () => {
+  it('reports compile errors with their line numbers on the page', () => {
     const broken = snippet('const one = 1\nconst two: string = one\n', 'const zero = 0\n')
     const wrongSetup = snippet('await 1\n', 'nothing\n')
     const lost = snippet(`import { TTLCash } from '@mtaio/core'\n`)
@@ -92,19 +92,19 @@ describe('these tests notice', () => {
     expect(complaints.get(good)).toEqual([])
   }, 120_000)
 
-  it('code that throws, and unhandled rejections', async () => {
+  it('fails a snippet that throws or has an unhandled rejection', async () => {
     const thrown = await runSnippet(root, snippet(`throw new Error('as it must')\n`), workspaceAlias)
     expect(thrown).toEqual({ ok: false, output: expect.stringContaining('as it must') })
     const left = await runSnippet(root, snippet(`Promise.reject(new Error('left alone'))\n`), workspaceAlias)
     expect(left).toEqual({ ok: false, output: expect.stringContaining('left alone') })
   })
 
-  it('code that never ends', async () => {
+  it('fails a snippet that never finishes', async () => {
     const { ok } = await runSnippet(root, snippet('await new Promise(() => {})\n'), workspaceAlias)
     expect(ok).toBe(false)
   })
 
-  it('a port that stays taken: none does, and a snippet that starts nodes of its own finds the ports free', async () => {
+  it("replaces a snippet's ports with free ones, and releases them afterward", async () => {
     const client = snippet(`import { CacheClient } from '@mtaio/distributed'\nconst at = ['localhost', 5001]\n`)
     const { code } = await withNodes(client, async (here) => here)
     const [port] = /\d+/.exec(code)!
@@ -116,7 +116,7 @@ describe('these tests notice', () => {
     ).toEqual({ ok: true, output: '' })
   })
 
-  it('and nothing where nothing is wrong: the caches as they are, modern syntax, a server left running', async () => {
+  it('passes a valid snippet that imports mtaio, uses modern syntax, and leaves a server running', async () => {
     const code = `
       import { createServer } from 'node:net'
       import { TTLCache } from '@mtaio/core'

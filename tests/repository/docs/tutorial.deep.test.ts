@@ -1,4 +1,4 @@
-/** Follows docs/tutorial.md: its blocks are one program, and each command of its sessions prints what the page shows. */
+/** Builds one program from the code in docs/tutorial.md, and checks that each shell command prints the output shown. */
 import { type ChildProcess, execFile, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
@@ -25,7 +25,7 @@ function steps(): { command: string; output: string }[] {
   }))
 }
 
-it.runIf(requireRedis() && findProgram('curl'))('the shop stays current in memory, and then on Redis', async () => {
+it.runIf(requireRedis() && findProgram('curl'))('the tutorial runs as shown, in memory and on Redis', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'mtaio-tutorial-'))
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }))
   const program = snippetsOf('docs/tutorial.md', page).map(({ code }) => code)

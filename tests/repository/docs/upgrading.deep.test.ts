@@ -19,7 +19,7 @@ const git = (...args: string[]) => execFileSync('git', args, { cwd: root, encodi
 const PAGE = /^(README|docs\/[\w-]+|packages\/\w+\/README)\.md$/
 const EXAMPLE = /^examples\/[\w-]+(?<!\.test)\.ts$/
 
-/** The examples that use what is gone: what the compiler says, and what a run says if it fails. */
+/** Examples that use removed APIs, with the expected compiler error and runtime error, if any. */
 const BROKEN: Record<string, { compiler: RegExp; run?: RegExp }> = {
   'docs/distributed.md:64': { compiler: /'replicas' does not exist/, run: /TypeError/ },
   'docs/membership.md:6': { compiler: /'"rebalance"'/, run: /in every process, then repair\(\)/ },
@@ -48,12 +48,12 @@ const snippets = git('ls-tree', '-r', '--name-only', COMMIT)
   })
 const named = snippets.map((snippet) => [`${snippet.page}:${snippet.line}`, snippet] as const)
 
-it('there are examples', () => {
+it("finds release 0.1's examples in the git history, including those known to break", () => {
   expect(snippets.length).toBeGreaterThan(60)
   expect(named.map(([name]) => name)).toEqual(expect.arrayContaining(Object.keys(BROKEN)))
 })
 
-describe('the examples of 0.1 compile', () => {
+describe("release 0.1's examples compile, apart from documented breaking changes", () => {
   let complaints: Map<Snippet, string[]>
   beforeAll(() => {
     complaints = typeCheck(root, snippets)
@@ -66,7 +66,7 @@ describe('the examples of 0.1 compile', () => {
   })
 })
 
-describe('the examples of 0.1 run, and print what they say', () => {
+describe("release 0.1's examples print their expected output, apart from documented breaking changes", () => {
   it.each(named.filter(([, { runs }]) => runs))('%s', async (name, snippet) => {
     const { ok, output } = await withNodes(snippet, (here) => runSnippet(root, here, workspaceAlias))
     const failure = BROKEN[name]?.run

@@ -67,7 +67,7 @@ it('the warmup recipe evicts large responses', async () => {
   expect(responses.size).toBeLessThan(12)
 })
 
-it('the example of dump restores the same response, without hidden fields', async () => {
+it('the TSDoc example for dump() restores the same response, without hidden fields', async () => {
   const restored = new TTLCache()
   await evaluate(exampleWith('core/src/local/dump.ts', 'restore('), {
     TTLCache,

@@ -1,4 +1,7 @@
-/** The tables that scripts write: docs/options.md lists every option as the types have them, docs/comparison.md the latest results. */
+/**
+ * Checks that the generated tables are current: docs/options.md with the types, and docs/comparison.md with the
+ * results.
+ */
 import { readFileSync } from 'node:fs'
 import ts from 'typescript'
 import { expect, it } from 'vitest'
@@ -8,11 +11,11 @@ import { optionsPage } from '../../../scripts/options-page.mjs'
 
 const page = readFileSync(new URL('../../../docs/options.md', import.meta.url), 'utf8')
 
-it('the tables are those of the types: `node scripts/options-page.mjs` writes them', () => {
+it('docs/options.md matches the option types (regenerate with `node scripts/options-page.mjs`)', () => {
   expect(page).toBe(optionsPage(page))
 })
 
-it('a table has the name, type, default and description of each option', () => {
+it("the options tables show an option's name, type, default, and description", () => {
   expect(page).toMatch(
     /\| `defaultTtl` +\| \[`Duration`\]\(#types\) +\| The time to live .*\*\*Default:\*\* 300 seconds /,
   )
@@ -31,7 +34,7 @@ it.each([
   ['Load<T> | undefined', ['Load']],
   ['((...args: AndMore<A>) => readonly string[]) | undefined', ['(...args) => string[]']],
   ['(value: T, key: string) => number | undefined', ['(value, key) => number | undefined']],
-])('the type %s is shown as %j', (type, shown) => {
+])('the options page shortens the type %s to %j', (type, shown) => {
   const source = ts.createSourceFile('type.ts', `type Option = ${type}`, ts.ScriptTarget.Latest, true)
   expect(shortType((source.statements[0] as ts.TypeAliasDeclaration).type)).toEqual(shown)
 })
@@ -42,7 +45,7 @@ it('the table of types explains exactly the types that the options link to', () 
   expect(namesIn(table, /^\| `(\w+)`/gm)).toEqual(namesIn(page, /\[`(\w+)[^`]*`\]\(#types\)/g))
 })
 
-it('the comparison shows the latest results: `node scripts/comparison-page.mjs` writes them', () => {
+it('docs/comparison.md matches the results (regenerate with `node scripts/comparison-page.mjs`)', () => {
   const comparison = readFileSync(new URL('../../../docs/comparison.md', import.meta.url), 'utf8')
   expect(comparison).toBe(comparisonPage(comparison))
   expect(comparison).toMatch(/\| Unit of a numeric TTL +\| seconds +\| seconds +\| ms /)

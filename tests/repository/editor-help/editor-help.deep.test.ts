@@ -34,7 +34,7 @@ it('every public class, function, method, and option has a doc comment', () => {
   expect([...new Set(undocumented)]).toEqual([])
 })
 
-it('every example compiles', () => {
+it('every TSDoc example compiles', () => {
   const published = program.getSourceFiles().filter(isPublished)
   const examples = [...new Set(published.flatMap(({ text }) => examplesIn(text)))]
   const paths = examples.map((example) => openFile(toModule(example, exports)))
@@ -87,7 +87,7 @@ describe.each([
   }
 
   const namespaceHover = prepareHover("cache.namespace('a')", setup)
-  it("the hover of a plain namespace doesn't lead with the schema overload", () => {
+  it("the editor hover for namespace(name) doesn't start by describing the schema overload", () => {
     expect(namespaceHover().text.split('.')[0]).not.toMatch(/schema/i)
   })
 })

@@ -1,4 +1,4 @@
-/** The applications of frameworks start by one command and answer. */
+/** Checks that each framework example starts with one command and responds to requests. */
 import { existsSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { expect, it, onTestFinished } from 'vitest'
@@ -16,7 +16,7 @@ function start(name: string, more: Record<string, string> = {}): Promise<string>
   return url
 }
 
-it('Express: a session counts its visits, and requests are limited', async () => {
+it('the Express example counts visits per session and applies a rate limit', async () => {
   const url = await start('express')
   const first = await fetch(url)
   const cookie = first.headers.get('set-cookie')!.split(';')[0]!
@@ -25,14 +25,14 @@ it('Express: a session counts its visits, and requests are limited', async () =>
   expect(second.headers.get('x-ratelimit-remaining')).toBe('98')
 })
 
-it('Next.js: a page is kept until it is revalidated', async () => {
+it('the Next.js example serves the same cached page on repeated requests', async () => {
   const url = await start('next')
   const time = async () => /<p>(.*?)<\/p>/.exec(await (await fetch(url)).text())![1]
   await expect.poll(time).toMatch(/^\d{4}-/)
   expect(await time()).toBe(await time())
 })
 
-it('NestJS: the results of a service are kept until their row is deleted', async () => {
+it("the NestJS example caches a service's result until its row is deleted", async () => {
   const user = `${await start('nest')}/users/7`
   const read = async () => ((await (await fetch(user)).json()) as { readAt: string }).readAt
   const first = await read()
@@ -41,7 +41,7 @@ it('NestJS: the results of a service are kept until their row is deleted', async
   expect((await fetch(user)).status).toBe(404)
 })
 
-it.runIf(requirePostgres())('NestJS: a service shows the row that psql has changed', async () => {
+it.runIf(requirePostgres())('the NestJS example returns the new row after an update in psql', async () => {
   const postgres = await startPostgres()
   const user = `${await start('nest', { DATABASE_URL: postgres.url() })}/users/7`
   const read = async () => (await (await fetch(user)).json()) as { name: string }

@@ -1,6 +1,6 @@
 /**
- * The decorators as users compile them: by TypeScript's own compiler, against the built packages, in both conventions.
- * Needs `npm run build`.
+ * Compiles the decorator examples as users do, with TypeScript against the built packages, using both standard and
+ * legacy decorators. Needs `npm run build`.
  */
 import { execFileSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
@@ -32,8 +32,8 @@ function compile(directory: string, file: string): { complaints: string[]; path:
 describe.each([
   ['standard decorators', folder, 'decorators.ts', false],
   ['experimentalDecorators', join(folder, 'legacy-decorators'), 'users.ts', true],
-])('compiled with %s', (_convention, directory, file, legacy) => {
-  it('prints what it says', () => {
+])('the decorator example compiled with %s', (_convention, directory, file, legacy) => {
+  it('prints the output shown in its comments', () => {
     const { complaints, path, options } = compile(directory, file)
     expect(options.experimentalDecorators === true).toBe(legacy)
     expect(complaints).toEqual([])
@@ -44,7 +44,7 @@ describe.each([
   })
 })
 
-it('caches and their namespaces can be exported from a library with declarations', () => {
+it('a library that exports caches and namespaces compiles with `declaration: true`', () => {
   const file = fileURLToPath(new URL('library.ts', import.meta.url))
   const options = {
     ...compilerOptions(folder),

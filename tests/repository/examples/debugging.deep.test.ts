@@ -31,7 +31,7 @@ async function startShop(CACHE_URL: string) {
   return new URL(await url).host
 }
 
-it.runIf(requireRedis() && findProgram('curl'))('"why is this page stale?" is answered and fixed', async () => {
+it.runIf(requireRedis() && findProgram('curl'))("the debugging guide's commands fix the stale page", async () => {
   const redis = `127.0.0.1:${(await startRedisServer()).port}`
   const shop = await startShop(`redis://${redis}`)
   const page = readFileSync(join(root, 'docs/debugging.md'), 'utf8')
@@ -42,7 +42,7 @@ it.runIf(requireRedis() && findProgram('curl'))('"why is this page stale?" is an
     .replaceAll('localhost:6379', redis)
   const commands = [...session.matchAll(/^\$ (.*)$/gm)].map(([, command]) => command)
 
-  // `npx mtaio` is the command of the sources. curl ends its output with no line feed.
+  // Run `npx mtaio` from source. Each prompt starts with a newline, because curl's output doesn't end with one.
   const script = [
     'exec 2>&1',
     'npx() { shift; "$NODE" "$COMMAND" "$@"; }',

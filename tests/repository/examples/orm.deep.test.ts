@@ -1,4 +1,4 @@
-/** The shop of `examples/orm` answers the same, with the same number of queries, wherever its cache is. */
+/** Checks that `examples/orm` gives the same responses with the same number of queries on every cache backend. */
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -53,7 +53,7 @@ const VISIT: [request: string, body: object | undefined, response: unknown, quer
   ['PATCH /sellers/1', { name: 'Lovelace' }, 204, 1],
   ['GET /products/1', undefined, teapot('21.00', lovelace), 1],
   ['GET /products/3', undefined, compiler, 0],
-  // What does not exist is cached until it does.
+  // A not-found result is cached until the row is created.
   ['GET /products/4', undefined, 404, 1],
   ['GET /products/4', undefined, 404, 0],
   ['POST /sellers/2/products', { name: 'Manual', price: '0.10', cost: '0.01' }, { id: 4 }, 4],
@@ -95,12 +95,12 @@ async function visit(url: string) {
 }
 
 // The first case starts the shop as its README says, which compiles it for the others.
-describe('the shop gives the same responses with the same queries', () => {
+describe('the ORM example returns the expected responses with the expected query counts', () => {
   it('in memory', async () => {
     expect(await visit(await start(undefined, ['npm', 'run', 'example', '--', 'orm']))).toEqual(VISIT)
   })
 
-  it.runIf(requireRedis())('on Redis, which holds the pages and no password hash', async () => {
+  it.runIf(requireRedis())('on Redis, without caching password hashes', async () => {
     const { port } = await startRedisServer()
     expect(await visit(await start(`redis://127.0.0.1:${port}`, [process.execPath, MAIN]))).toEqual(VISIT)
 
@@ -112,7 +112,7 @@ describe('the shop gives the same responses with the same queries', () => {
     expect(stored).not.toContain('hash-of')
   })
 
-  it('in a file', async () => {
+  it('in SQLite', async () => {
     const file = join(temporaryFolder(), 'shop.db')
     expect(await visit(await start(`file:${file}`, [sqliteNode(), MAIN]))).toEqual(VISIT)
     expect(existsSync(file)).toBe(true)

@@ -1,4 +1,4 @@
-/** The blog shows in all its cached pages what `psql` has changed. */
+/** Checks that changes made in `psql` reach every cached page of the blog example. */
 import { fileURLToPath } from 'node:url'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { requirePostgres, startPostgres } from '#kit/servers/postgres-server.js'
@@ -8,8 +8,8 @@ import { startServer } from '../../integrations/frameworks/server.js'
 const root = fileURLToPath(new URL('../../..', import.meta.url))
 const PAGES = ['/users/1', '/users/1/posts', '/users/1/profile', '/users/2/profile', '/posts']
 
-describe.runIf(requirePostgres() && requireRedis())('the blog', () => {
-  it.each(['in memory', 'on Redis'])('%s shows the rows that psql has changed', async (where) => {
+describe.runIf(requirePostgres() && requireRedis())('the PostgreSQL blog example', () => {
+  it.each(['in memory', 'on Redis'])('refreshes pages cached %s after an update in psql', async (where) => {
     const postgres = await startPostgres()
     const CACHE_URL = where === 'on Redis' ? `redis://127.0.0.1:${(await startRedisServer()).port}` : undefined
     const env = { ...process.env, PORT: '0', DATABASE_URL: postgres.url(), CACHE_URL }

@@ -15,7 +15,7 @@ const names = readdirSync(folder).filter((name) => name.endsWith('.ts'))
 const example = (page: string, code: string): Snippet => ({ page, line: 1, setup: '', code, runs: true })
 
 describe('the examples', () => {
-  it.each(names)('%s prints what it says', async (name) => {
+  it.each(names)('%s prints the output shown in its comments', async (name) => {
     const code = readFileSync(join(folder, name), 'utf8')
     const promises = promisesOf(code)
     expect(promises.length).toBeGreaterThan(0)
@@ -26,7 +26,7 @@ describe('the examples', () => {
   })
 })
 
-describe('these tests notice', () => {
+describe("the matcher for an example's expected output", () => {
   let printed: string[]
   beforeAll(async () => {
     const { output } = await runSnippet(root, example('made-up.ts', `console.log('one')\nconsole.log('two')`), {})
@@ -40,7 +40,7 @@ describe('these tests notice', () => {
     [['one'], false],
     [['one', 'two', 'three'], false],
     [['one', 'x…'], false],
-  ])('whether %j is what was printed: %s', (promises, kept) => {
+  ])('comparing %j with the lines "one" and "two" returns %s', (promises, kept) => {
     expect(keeps(printed, promises)).toBe(kept)
   })
 })

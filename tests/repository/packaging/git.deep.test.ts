@@ -36,7 +36,7 @@ function declarationsIn(folder: string) {
   return Object.fromEntries(paths.map((path) => [path, readFileSync(join(folder, path), 'utf8')].map(withoutHashes)))
 }
 
-it('with npm, under the names @mtaio/*', async () => {
+it('installs from a git URL with npm, and exposes the packages as @mtaio/*', async () => {
   const project = emptyProject()
   const { url } = await repositoryOfWorkingTree()
   await run(project, 'npm', 'install', '--allow-git=all', url)
@@ -57,11 +57,11 @@ it('with npm, under the names @mtaio/*', async () => {
   }
 }, 900_000)
 
-it('pnpm does not switch to the pinned version, which a mirror without signatures cannot supply', async () => {
+it('another pnpm version runs in the repository without switching to the pinned version', async () => {
   expect(`pnpm@${await run(root, 'npx', '-y', OTHER_PNPM, '--version')}`).toBe(OTHER_PNPM)
 })
 
-it('with pnpm, under the names mtaio/*', async () => {
+it('installs from a git URL with pnpm, and exposes the packages as mtaio/*', async () => {
   const project = emptyProject()
   const { url, commit } = await repositoryOfWorkingTree()
   writeFileSync(join(project, 'pnpm-workspace.yaml'), `onlyBuiltDependencies:\n  - "mtaio@${url}#${commit}"\n`)

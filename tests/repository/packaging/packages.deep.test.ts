@@ -1,4 +1,4 @@
-/** The packages as their users get them: built, loaded by name, as modules and by `require`. Needs `npm run build`. */
+/** Tests the built packages as users load them: by name, with `import` and `require`. Needs `npm run build`. */
 import { execFileSync, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
@@ -33,7 +33,7 @@ function printedBy(script: string, args: readonly string[] = []) {
 }
 
 describe.each(packages)('$manifest.name', ({ folder, manifest }) => {
-  it('has every file that its manifest names, types for both worlds included', () => {
+  it('contains every file listed in package.json, including ESM and CommonJS types', () => {
     const conditions = Object.values(manifest.exports).flatMap((targets) =>
       typeof targets === 'string' ? [targets] : [targets.import, targets.require].flatMap((one) => Object.values(one)),
     )
@@ -42,7 +42,7 @@ describe.each(packages)('$manifest.name', ({ folder, manifest }) => {
     expect(missing, 'not built? `npm run build` builds').toEqual([])
   })
 
-  it('says which files are published, that importing it does nothing, and where it runs', () => {
+  it('declares files, sideEffects, engines, and license, and has a README and a LICENSE', () => {
     expect(manifest).toMatchObject({ sideEffects: false, engines: { node: '>=20' }, license: 'MIT' })
     expect((manifest as { files?: string[] }).files).toContain('dist')
     expect(existsSync(join(folder, 'README.md'))).toBe(true)
@@ -51,7 +51,7 @@ describe.each(packages)('$manifest.name', ({ folder, manifest }) => {
 })
 
 describe('the built packages', () => {
-  it('load as modules and by require, and export the same names', () => {
+  it('export the same names as ESM and as CommonJS', () => {
     const exported = printedBy('load-everything.mjs', specifiers)
     expect(Object.keys(exported)).toEqual(specifiers)
     for (const specifier of specifiers) {
@@ -61,7 +61,7 @@ describe('the built packages', () => {
     expect(exported['@mtaio/core'].module).toContain('TTLCache')
   })
 
-  it('know the errors of their other copy in one process', () => {
+  it('support instanceof on errors across the ESM and CommonJS builds', () => {
     expect(printedBy('two-worlds.mjs')).toEqual({
       'the copies are two': true,
       'a CommonJS error is an ESM one': true,

@@ -10,7 +10,7 @@ import { pnpm, root } from '../../../scripts/lib/run.mjs'
 const folder = mkdtempSync(join(tmpdir(), 'mtaio-pack-'))
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
-/** What a program of the workspace prints; it fails by its exit code. */
+/** Runs a program, and returns `'fine'` on success or its output on failure. */
 function run(program: string, args: readonly string[], cwd = root) {
   try {
     execFileSync(program, args, { cwd, encoding: 'utf8', stdio: 'pipe' })
@@ -22,21 +22,20 @@ function run(program: string, args: readonly string[], cwd = root) {
 }
 const tool = (name: string) => join(root, 'node_modules/.bin', name)
 
-describe.each(readdirSync(join(root, 'packages')))('%s', (name) => {
+describe.each(readdirSync(join(root, 'packages')))('the %s package', (name) => {
   const packed = join(folder, name)
   const tarball = () => join(packed, readdirSync(packed)[0]!)
 
-  it('packs', () => {
+  it('packs into a tarball without errors', () => {
     const args = ['-y', pnpm, '--dir', join(root, 'packages', name), 'pack', '--pack-destination', packed]
     expect(run('npx', args, NPX_FOLDER)).toBe('fine')
   })
-  it('has a manifest that every tool reads alike', () =>
-    expect(run(tool('publint'), ['run', tarball(), '--strict'])).toBe('fine'))
+  it('passes publint in strict mode', () => expect(run(tool('publint'), ['run', tarball(), '--strict'])).toBe('fine'))
   it('has types for every way to import it', () =>
     expect(run(tool('attw'), [tarball(), '--no-emoji', '--no-color'])).toBe('fine'))
 })
 
-it('has types that a project for browsers can check, too', () => {
+it('the published types compile in a browser project without Node.js types', () => {
   const compilerOptions = { strict: true, noEmit: true, target: 'es2022', lib: ['es2022', 'dom'], types: [] }
   const modules = { module: 'esnext', moduleResolution: 'bundler' }
   const project = {
@@ -48,7 +47,7 @@ it('has types that a project for browsers can check, too', () => {
   expect(run(tool('tsc'), ['-p', path])).toBe('fine')
 })
 
-it('installs beside older versions of what it can work with', () => {
+it('the packages install alongside older versions of the libraries that they integrate with', () => {
   const application = join(folder, 'application')
   const dependencies: Record<string, string> = {
     next: '15',

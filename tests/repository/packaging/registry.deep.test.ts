@@ -51,7 +51,7 @@ function installedIn(project: string): string[] {
   return Object.keys(lockfile.packages).flatMap((path) => (path === '' ? [] : path.replace('node_modules/', '')))
 }
 
-it.each(packages)('$manifest.name needs the others in its own version, and nothing else', async (each) => {
+it.each(packages)('$manifest.name depends only on mtaio packages of the same version', async (each) => {
   const published = (await (await fetch(new URL(`${each.manifest.name}/latest`, registry.url))).json()) as any
   expect(published.version).toBe(version)
   expect(published.dependencies ?? {}).toEqual(Object.fromEntries(siblingsOf(each).map((name) => [name, version])))

@@ -7,7 +7,7 @@ import { readPackages, siblingsOf } from '../../../scripts/lib/packages.mjs'
 const root = new URL('../../../', import.meta.url)
 const { dependencies, devDependencies } = JSON.parse(readFileSync(new URL('package.json', root), 'utf8'))
 
-it('has each package and its dependencies', () => {
+it('the root package.json depends on every package and its third-party dependencies', () => {
   const needed: Record<string, string> = {}
   for (const each of readPackages(fileURLToPath(root))) {
     const { name, dependencies: own = {} } = each.manifest
@@ -19,7 +19,7 @@ it('has each package and its dependencies', () => {
   expect(dependencies, `set "dependencies" of the root package.json to ${JSON.stringify(needed)}`).toEqual(needed)
 })
 
-it('has no range that only pnpm understands', () => {
+it("the root devDependencies don't use pnpm-only version protocols", () => {
   const ranges = Object.values<string>(devDependencies)
   expect(ranges.filter((range) => /^(workspace|catalog|link):/.test(range))).toEqual([])
 })

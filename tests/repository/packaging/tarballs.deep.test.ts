@@ -23,7 +23,7 @@ beforeAll(async () => {
   installLine = printed.split('\n').at(-1)!
 })
 
-it.each(['npm install', `npx -y ${pnpm} add`])('with %s', async (install) => {
+it.each(['npm install', `npx -y ${pnpm} add`])('the packed tarballs install and run with %s', async (install) => {
   expect(installLine).toMatch(/^npm install /)
   const project = emptyProject()
   await runInShell(project, installLine.replace('npm install', install))

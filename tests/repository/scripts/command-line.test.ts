@@ -27,14 +27,14 @@ function npmFoundFrom(folderOfNode: string, env: NodeJS.ProcessEnv): string {
   return script
 }
 
-it.each(['npm', 'npx'])('%s gets its arguments unchanged', (name) => {
+it.each(['npm', 'npx'])('commandLine passes arguments to %s unchanged on Windows', (name) => {
   const args = ['C:\\R&D\\My Projects\\', '%PATH%', '"quoted"', '']
   const env = { npm_execpath: npmIn(folderWithNpm()) }
   const line = commandLine(name, args, { platform: 'win32', execPath: process.execPath, env })
   expect(JSON.parse(execFileSync(...line, { encoding: 'utf8' }))).toEqual([name, ...args])
 })
 
-it('takes the running npm, else the one beside Node, else the one on the PATH', () => {
+it('commandLine on Windows prefers the running npm, then the one next to Node.js, then the PATH', () => {
   const [running, beside, PATH] = [folderWithNpm(), folderWithNpm(), folderWithNpm()]
   const empty = temporaryFolder()
   expect(npmFoundFrom(beside, { npm_execpath: npmIn(running), PATH })).toBe(npmIn(running))
@@ -43,7 +43,7 @@ it('takes the running npm, else the one beside Node, else the one on the PATH', 
   expect(() => npmFoundFrom(empty, { PATH: empty })).toThrow('Install Node with npm')
 })
 
-it('starts a tool of the workspace with Node', () => {
+it('commandLine runs a workspace tool with the current Node.js binary', () => {
   const [program, args] = commandLine('biome', ['--version'])
   expect(program).toBe(process.execPath)
   expect(execFileSync(program, args, { encoding: 'utf8' })).toMatch(/^Version: /)

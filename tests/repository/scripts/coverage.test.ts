@@ -2,7 +2,7 @@ import { resolve } from 'node:path'
 import { expect, it } from 'vitest'
 import { coverageByPackage } from '../../../scripts/lib/coverage.mjs'
 
-it('totals the lines of each package instead of averaging its files', () => {
+it("coverageByPackage sums each package's lines instead of averaging its files", () => {
   const packages = ['core', 'core-extra', 'unreported'].map((name) => ({ folder: resolve(name), manifest: { name } }))
   const summary = {
     total: { lines: { covered: 11, total: 103 } },

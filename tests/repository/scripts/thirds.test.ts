@@ -1,4 +1,4 @@
-/** Which third of the random cases a deep run draws. Together, the three miss no case. */
+/** Tests how a deep run selects a third of the random cases, and that the thirds together cover every case. */
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -8,19 +8,19 @@ import { casesOfThird, commitIn, thirdOfDeepRun } from '../../../scripts/lib/thi
 
 const THIRDS = [1, 2, 3]
 
-describe('the third of a deep run', () => {
-  it('is chosen by the commit', () => {
+describe('choosing which third of the random cases a deep test run uses', () => {
+  it('derives the third from the commit hash', () => {
     const commits = ['0', '1', '2', '3'].map((last) => last.padStart(40, 'f'))
     expect(commits.map((commit) => thirdOfDeepRun({}, commit))).toEqual([1, 2, 3, 1])
   })
 
-  it('is the first outside of a repository', () => {
+  it('uses the first third outside a git repository', () => {
     const folder = mkdtempSync(join(tmpdir(), 'mtaio-thirds-'))
     onTestFinished(() => rmSync(folder, { recursive: true }))
     expect(thirdOfDeepRun({}, commitIn(folder))).toBe(1)
   })
 
-  it('is the one that MTAIO_THIRD names, and none with MTAIO_CASES', () => {
+  it('honors MTAIO_THIRD, unless MTAIO_CASES is set', () => {
     expect(thirdOfDeepRun({ MTAIO_THIRD: '3' }, '1')).toBe(3)
     expect(thirdOfDeepRun({ MTAIO_THIRD: '3', MTAIO_CASES: '1' }, '1')).toBeUndefined()
     // A workflow sets the variable to an empty text if it has no value for it.
@@ -29,8 +29,8 @@ describe('the third of a deep run', () => {
   })
 })
 
-describe('the three thirds', () => {
-  /** Returns the kit as a run with these variables has it. */
+describe('splitting random test cases into thirds', () => {
+  /** Reimports the random case helpers with these environment variables. */
   function kitWith(third: number | '', share = '') {
     onTestFinished(() => void vi.unstubAllEnvs())
     vi.stubEnv('MTAIO_THIRD', String(third))
@@ -39,7 +39,7 @@ describe('the three thirds', () => {
     return import('#kit/random-cases.js')
   }
 
-  /** Returns the values that a property meets in such a run. */
+  /** Returns the values that a property test receives with these settings. */
   async function valuesOf(parameters: fc.Parameters<[number]>, third: number | '', share = ''): Promise<number[]> {
     await kitWith(third, share)
     const { assert } = await import('fast-check')
@@ -51,17 +51,17 @@ describe('the three thirds', () => {
     return values
   }
 
-  it('have each case of a loop once', async () => {
+  it('assigns each case to exactly one third', async () => {
     const drawn: number[][] = []
     for (const third of THIRDS) drawn.push((await kitWith(third)).drawnCases(8))
     expect(drawn.map((each) => each.join())).toEqual(['0,1', '2,3,4', '5,6,7'])
   })
 
-  it('have a case each, even of fewer than three', () => {
+  it('gives every third a case, even if there are fewer than three cases', () => {
     expect(THIRDS.map((third) => casesOfThird(2, third))).toEqual([0, 0, 1].map((first) => ({ first, count: 1 })))
   })
 
-  it('have each case of a property once, of which other runs draw the first tenth', async () => {
+  it("partitions a property test's cases, and runs only the first tenth if no third is selected", async () => {
     const all = await valuesOf({}, '', '1')
     expect(all).toHaveLength(100)
     expect(await valuesOf({}, 1)).toEqual(all.slice(0, 33))
@@ -70,7 +70,7 @@ describe('the three thirds', () => {
     expect(await valuesOf({}, '')).toEqual(all.slice(0, 10))
   })
 
-  it.each(THIRDS)('all have the examples of a property: third %i', async (third) => {
+  it.each(THIRDS)("includes a property test's explicit examples in third %i", async (third) => {
     expect(await valuesOf({ examples: [[123_456]] }, third)).toContain(123_456)
   })
 })

@@ -26,7 +26,7 @@ const lasting = (minutes: number, values = {}) =>
     ...values,
   }) as SessionData
 
-it('keeps a session as long as its cookie, which touch renews', async () => {
+it('expires a session with its cookie, and extends both on touch', async () => {
   const store = promised(new SessionStore(new TTLCache()))
   await store.set('a', lasting(10, { user: 'ada' }))
   vi.advanceTimersByTime(9 * MINUTE)
@@ -37,7 +37,7 @@ it('keeps a session as long as its cookie, which touch renews', async () => {
   expect(await store.get('a')).toBeNull()
 })
 
-it('stores the cookie that touch brings, and nothing else of that session', async () => {
+it('stores the new cookie on touch, but no other session fields', async () => {
   const cache = new TTLCache()
   const store = promised(new SessionStore(cache))
   await store.set('a', lasting(10, { user: 'ada' }))
@@ -53,7 +53,7 @@ it('stores the cookie that touch brings, and nothing else of that session', asyn
   expect(await store.length()).toBe(0)
 })
 
-it('lets a heartbeat touch what get returned, also for a session that is gone', async () => {
+it('accepts the result of get in touch, even when the session is missing', async () => {
   const store = new SessionStore(new TTLCache())
   const beat = () =>
     new Promise((resolve) => store.get('a', (_, session) => store.touch('a', session, (error) => resolve(error))))
@@ -65,14 +65,14 @@ it('lets a heartbeat touch what get returned, also for a session that is gone', 
   expect(await promised(store).get('a')).not.toBeNull()
 })
 
-it('takes another cookie from many requests at once, as after a change of its maxAge', async () => {
+it('stores a changed cookie maxAge when many requests touch the session concurrently', async () => {
   const store = promised(new SessionStore(new TTLCache()))
   await store.set('a', lasting(10, { user: 'ada' }))
   await Promise.all(Array.from({ length: 20 }, () => store.touch('a', lasting(600))))
   expect(await store.get('a')).toMatchObject({ user: 'ada', cookie: { originalMaxAge: 600 * MINUTE } })
 })
 
-it('writes a session that is touched only if its cookie has changed', async () => {
+it("doesn't rewrite a session on touch when its cookie's maxAge differs by only 1 ms", async () => {
   const cache = new TTLCache()
   const store = promised(new SessionStore(cache))
   await store.set('a', lasting(10))
@@ -83,7 +83,7 @@ it('writes a session that is touched only if its cookie has changed', async () =
   expect(cache.namespace('session').getStats().sets).toBe(sets)
 })
 
-it('keeps a session without an expiry for a day, or as long as the option says', async () => {
+it('expires a session whose cookie has no expiry after one day, or after the ttl option', async () => {
   const cache = new TTLCache({ defaultTtl: '1m' })
   const day = promised(new SessionStore(cache.namespace('day')))
   const hour = promised(new SessionStore(cache.namespace('hour'), { ttl: '1h' }))
@@ -102,7 +102,7 @@ it('removes a session whose cookie has expired', async () => {
   expect(await store.get('a')).toBeNull()
 })
 
-it('lists, counts, destroys and clears sessions, and nothing else of the cache', async () => {
+it('lists, counts, destroys, and clears sessions without affecting other cache entries', async () => {
   const cache = new TTLCache()
   await cache.set('mine', 1)
   const store = promised(new SessionStore(cache))
@@ -119,14 +119,14 @@ it('lists, counts, destroys and clears sessions, and nothing else of the cache',
   expect([await store.length(), await cache.get('mine')]).toEqual([0, 1])
 })
 
-it('keeps a session without a cookie, as the store that express-session brings', async () => {
+it('stores and touches a session that has no cookie', async () => {
   const store = promised(new SessionStore(new TTLCache()))
   await store.set('a', { user: 'ada' } as unknown as SessionData)
   await store.touch('a', { user: 'ada' } as unknown as SessionData)
   expect(await store.get('a')).toEqual({ user: 'ada' })
 })
 
-it('hands out copies', async () => {
+it('keeps a stored session unchanged when the caller mutates the object that it set or read', async () => {
   const store = promised(new SessionStore(new TTLCache()))
   const session = lasting(1, { cart: [1] })
   await store.set('a', session)
@@ -135,7 +135,7 @@ it('hands out copies', async () => {
   expect(await store.get('a')).toMatchObject({ cart: [1] })
 })
 
-it('passes errors of the cache and of values that JSON cannot hold to the callback', async () => {
+it('passes cache errors and JSON serialization errors to the callback', async () => {
   const cache = new TTLCache()
   const store = promised(new SessionStore(cache))
   await expect(store.set('a', lasting(1, { big: 1n }))).rejects.toThrow(TypeError)

@@ -15,18 +15,18 @@ const adapters = [
   ...Object.entries(functions),
 ]
 
-it.each(adapters)('%s takes a cache and nothing else', (_name, open: (...given: any[]) => unknown) => {
+it.each(adapters)("%s throws when its first argument isn't a cache", (_name, open: (...given: any[]) => unknown) => {
   for (const other of [undefined, 'redis://localhost', { client: {} }, new Map()]) {
     expect(() => open(other)).toThrow(/^cache must be a TTLCache or another cache, not /)
   }
 })
 
-it.each(adapters)('%s refuses unknown options', (_name, open: (...given: any[]) => unknown) => {
+it.each(adapters)('%s rejects unknown options', (_name, open: (...given: any[]) => unknown) => {
   expect(() => open(new TTLCache(), { client: {} })).toThrow(/has no option.*client/)
   expect(() => open(new TTLCache(), null)).toThrow(/must be an object, not null/)
 })
 
-it('refuses invalid values of options', () => {
+it('adapters reject invalid option values', () => {
   const cache = new TTLCache()
   const maxEntrySize: any = '5mb'
   expect(() => new HttpCacheStore(cache, { maxEntrySize })).toThrow("maxEntrySize must be a number of bytes, not '5mb'")

@@ -6,7 +6,7 @@ import { type CancelTimer, type Clock, hasSystemTimers, setWaitingTimer, systemC
 
 const nothing = (): void => undefined
 
-/** Returns how many more timers keep the process alive once a timer is set, and once it is cancelled. */
+/** Returns how many additional timers keep the process alive after a timer is set, and after it's canceled. */
 function holdsOf(set: () => CancelTimer): number[] {
   const count = (): number => process.getActiveResourcesInfo().filter((name) => name === 'Timeout').length
   const before = count()
@@ -28,7 +28,7 @@ it.each<[string, Clock]>([
   expect(hasSystemTimers(clock)).toBe(true)
 })
 
-it("a wait on a test's clock follows that clock, and keeps no process alive", async () => {
+it("setWaitingTimer on a ManualClock fires on advance and doesn't keep the process alive", async () => {
   const clock = new ManualClock()
   let fired = 0
   expect(hasSystemTimers(clock)).toBe(false)
@@ -38,11 +38,11 @@ it("a wait on a test's clock follows that clock, and keeps no process alive", as
   expect(fired).toBe(1)
 })
 
-it('a stub whose setTimer returns nothing has no system timers', () => {
+it('hasSystemTimers returns false for a stub clock whose setTimer returns nothing', () => {
   expect(hasSystemTimers({ now: () => 0, setTimer: nothing as never })).toBe(false)
 })
 
-it("a waiting timer fires in its caller's AsyncLocalStorage", async () => {
+it("setWaitingTimer runs its callback in the caller's AsyncLocalStorage context", async () => {
   const storage = new AsyncLocalStorage<string>()
   const seen = await new Promise((resolve) => {
     storage.run('request', () => setWaitingTimer(systemClock, () => resolve(storage.getStore()), 1))
@@ -51,7 +51,7 @@ it("a waiting timer fires in its caller's AsyncLocalStorage", async () => {
   expect(seen).toBe('request')
 })
 
-it('entries expire by fake timers that have replaced performance.timeOrigin with a function', async () => {
+it('expires entries under fake timers that replace performance.timeOrigin with a function', async () => {
   vi.useFakeTimers()
   vi.stubGlobal('performance', { now: () => 0, timeOrigin: nothing })
   onTestFinished(() => void vi.unstubAllGlobals().useRealTimers())

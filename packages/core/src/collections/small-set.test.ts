@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { SmallSetMap } from './small-set.js'
 
-it('law: FewByKey holds what a map of sets holds, in the same order', () => {
+it('matches a Map of Sets, including order, after random additions and deletions', () => {
   const keys = ['a', 'b', '7']
   const step = fc.record({ isAdded: fc.boolean(), key: fc.constantFrom(...keys), member: fc.nat(2) })
   const property = fc.property(fc.array(step, { maxLength: 60, size: 'max' }), (steps) => {

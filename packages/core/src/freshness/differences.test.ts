@@ -31,7 +31,7 @@ const VALUES: [what: string, make: (n: number) => unknown, path: string][] = [
   ['another kind of object', (n) => ({ list: n === 1 ? [] : {} }), 'list'],
 ]
 
-it.each(VALUES)('%s equals its copy, and differs from another at one path', (_what, make, path) => {
+it.each(VALUES)('for %s, reports no difference from a copy, and the path of a changed value', (_what, make, path) => {
   expect(differences(make(1), make(1))).toEqual([])
   expect(differences(make(1), make(2)).map((names) => names.join('.'))).toEqual([path])
 })

@@ -1,4 +1,4 @@
-/** Options count in whatever kind of object they come. */
+/** Options must be read from any kind of object. */
 import { runInNewContext } from 'node:vm'
 import { expect, it } from 'vitest'
 import { TTLCache } from '../index.js'
@@ -25,7 +25,7 @@ it.each<[string, object]>([
 })
 
 it.each(['tll', 'toString', '__proto__', 'constructor'])(
-  'an option named %s is refused, and changes no default',
+  'rejects an unknown option named %s without changing the default TTL',
   async (name) => {
     const cache = new TTLCache({ clock: { now: () => 0 } })
     const options = { ttl: 7, [name]: 1 }

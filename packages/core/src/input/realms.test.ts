@@ -8,7 +8,7 @@ it.each(['new ArrayBuffer(5000)', 'new Map([[1, "a".repeat(5000)]])', 'new Set([
   (source) => expect(sizeOf('key', vm.runInNewContext(source))).toBe(sizeOf('key', vm.runInThisContext(source))),
 )
 
-it('an error of another realm is shown with its code and its cause', () => {
+it('formats an error from another realm with its code and cause', () => {
   const error = vm.runInNewContext('Object.assign(new Error("outer", { cause: new Error("inner") }), { code: "E" })')
   expect(formatException(error)).toBe('Error [E]: outer\n  caused by Error: inner')
 })

@@ -1,11 +1,11 @@
-/** Fences against tags: exact for those that a load names early, and for late ones within the bounds of the log. */
+/** Fences track a load's initial tags exactly, and tags added later only as far back as the invalidation log reaches. */
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { type Fence, Fences } from './fences.js'
 
 const unrelated = (count: number) => Array.from({ length: count }, (_, index) => `other ${index}`)
 
-it('law: a fence holds unless one of the tags was invalidated since it was opened', () => {
+it('a fence stays valid unless one of its tags was invalidated after it opened', () => {
   const tags = fc.subarray(['t', 'u', 'v'])
   const step = fc.oneof(
     fc.record({ do: fc.constantFrom('open', 'invalidate'), tags }),
@@ -34,7 +34,7 @@ it('law: a fence holds unless one of the tags was invalidated since it was opene
   fc.assert(property, { numRuns: 200 })
 })
 
-it('a load that outlives the log stays exact for its early tags, and does not trust late ones', () => {
+it('a fence older than the invalidation log stays valid for its initial tags, but not for later ones', () => {
   const fences = new Fences()
   const fence = fences.open('k')
   fences.watch(fence, ['early'])

@@ -1,4 +1,4 @@
-/** The staging of transactions over a backend that answers late and out of order, as a network does. */
+/** Tests staged transactions on a backend that responds late and out of order, like a remote server. */
 import { describe, expect, it } from 'vitest'
 import { StagedTransaction, type TransactionBackend } from './transaction.js'
 
@@ -26,7 +26,7 @@ function open(entries: Record<string, unknown>, overrides: Partial<TransactionBa
 }
 
 describe('a transaction over an asynchronous backend', () => {
-  it('reads all keys at once, and each key once', async () => {
+  it('reads keys concurrently, and each key only once', async () => {
     const { txn, log } = open({ a: 1 })
     const values = Promise.all([txn.getMany(['a', 'b']), txn.get('a'), txn.has('b')])
     expect(log.reads).toEqual(['a', 'b'])
@@ -34,7 +34,7 @@ describe('a transaction over an asynchronous backend', () => {
     expect(log.reads).toEqual(['a', 'b'])
   })
 
-  it('keeps the order of calls that are not awaited, up to the commit', async () => {
+  it('applies unawaited operations in call order before committing', async () => {
     const { txn, log } = open({ a: 1, b: 2 })
     const value = { n: 1 }
     const calls = [
@@ -77,14 +77,14 @@ describe('a transaction over an asynchronous backend', () => {
     expect(log.released).toEqual(['token of a'])
   })
 
-  it('releases a read that ends after the rollback', async () => {
+  it('releases the token of a read that completes after the rollback', async () => {
     const { txn, log } = open({})
     await Promise.all([txn.get('a'), txn.rollback(), txn.rollback()])
     await turn()
     expect([log.released, log.commits]).toEqual([['token of a'], []])
   })
 
-  it('reads again after a failure, and commits nothing if a call under way fails', async () => {
+  it("doesn't cache a failed read, and commits nothing if an in-flight operation fails", async () => {
     const down = new Error('down')
     let reads = 0
     const { txn, log } = open(

@@ -9,7 +9,7 @@ async function expectCalls(calls: number, program: string): Promise<void> {
   expect(await runWithCore(counting, '--max-old-space-size=256')).toEqual({ code: 0, stdout: `${calls}\n`, stderr: '' })
 }
 
-describe('onEvicted receives every entry', () => {
+describe('when a very large cache is cleared, onEvicted receives every entry', () => {
   it.each([
     ['close() resolves', 'await cache.close(); process.exit()'],
     ['the process exits', 'cache.sync.clear()'],
@@ -26,7 +26,7 @@ describe('onEvicted receives every entry', () => {
     ),
   )
 
-  it('when each call causes one more event', () =>
+  it('even if each callback triggers another event', () =>
     expectCalls(
       350_000,
       `const cache = new TTLCache({ evictionReasons: ['cleared'], onEvicted: (key) => cache.sync.get(key) })
@@ -38,7 +38,7 @@ describe('onEvicted receives every entry', () => {
     ))
 })
 
-describe('the backlog stays bounded', () => {
+describe('the queue of pending callbacks stays bounded', () => {
   it.each([
     ['set', 'cache.sync.set(key, i)'],
     ['set', 'await cache.set(key, i)'],
@@ -136,7 +136,7 @@ it("writes don't wait for fake timers, and close() delivers the whole backlog", 
   expect(calls).toBe(210_000)
 })
 
-it('callbacks run immediately after flush(), however many ran before it', async () => {
+it('flush() resets the callback budget, so later callbacks still run immediately', async () => {
   let calls = 0
   const cache = new TTLCache({ maxSize: 1, onEvicted: () => void calls++ })
   for (let index = 0; index <= 100_500; index++) {
@@ -146,7 +146,7 @@ it('callbacks run immediately after flush(), however many ran before it', async 
   expect(calls).toBe(100_500)
 })
 
-it('flush() resumes delivery after an endless loop', async () => {
+it('flush() resumes callback delivery after a CALLBACK_LOOP error', async () => {
   let writes = 0
   const write = () => cache.sync.set(`k${writes++}`, 1)
   let onEvicted = write
@@ -167,7 +167,7 @@ it.each([
   ['causes another event first', 'async (key) => { await cache.get(key); await write() }'],
   ['writes through another cache', 'async (key) => { await null; await other.set(key, 1) }'],
   ['returns no promise', '() => { Promise.resolve().then(write) }'],
-])('an endless loop is reported once and lets the process exit if onEvicted %s', async (_, onEvicted) => {
+])('an infinite callback loop is reported once and lets the process exit if onEvicted %s', async (_, onEvicted) => {
   const outcome = await runWithCore(`
     let writes = 0
     const write = () => cache.set('k' + writes++, 1)

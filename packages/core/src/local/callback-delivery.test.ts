@@ -4,7 +4,7 @@ import { TTLCache } from '../index.js'
 
 afterEach(() => void vi.useRealTimers())
 
-it('close() reports the callbacks that it stops waiting for', async () => {
+it('close() emits a TIMEOUT error when onEvicted callbacks hang', async () => {
   vi.useFakeTimers()
   const errors: unknown[] = []
   const cache = new TTLCache({ evictionReasons: ['cleared'], onEvicted: () => new Promise(() => undefined) })

@@ -1,4 +1,4 @@
-/** Callbacks that cause callbacks without end: 100,000 of them run before they are stopped, in a process of its own. */
+/** Tests infinite callback loops. Each runs in its own process, because it's only stopped after 100,000 callbacks. */
 import { describe, expect, it } from 'vitest'
 import { runWithCore } from '../../test-support/core-process.js'
 
@@ -9,7 +9,7 @@ describe('onEvicted', () => {
     ['after an await', 'async (key, value) => { await null; await cache.set(key, value) }'],
     ['into a cache that stores back', 'async (key, value) => { await other.set(key, value) }'],
   ])(
-    'that stores again in a cache of one entry is stopped and reported, and the event loop turns: %s',
+    'is stopped with a warning if it endlessly reinserts evicted entries, so timers still run: %s',
     async (_, onEvicted) => {
       const { code, stdout, stderr } = await runWithCore(`
       const cache = new TTLCache({ maxSize: 1, onEvicted: ${onEvicted} })

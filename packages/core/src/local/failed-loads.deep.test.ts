@@ -1,9 +1,9 @@
-/** A source that is down fails for many keys, and the cache must not stop protecting it after the first 10,000. */
+/** During an outage, loads fail for many keys. The cache must keep protecting the source after the first 10,000. */
 import { expect, it } from 'vitest'
 import { TTLCache } from '../index.js'
 import { ManualClock } from '../testing/manual-clock.js'
 
-it('loads that fail are remembered for errorTtl, the latest of 12,000 among them', async () => {
+it('errorTtl still caches the most recent errors after 12,000 keys have failed to load', async () => {
   const cache = new TTLCache<string>({ clock: new ManualClock() })
   const down = new Error('down')
   let loads = 0

@@ -19,7 +19,7 @@ const json: Required<Hooks<unknown>> = {
   preSet: (_key, value) => JSON.stringify(value),
   postGet: (_key, text) => (text === undefined ? undefined : JSON.parse(text as string)),
 }
-/** Each call ends in its own turn, so one caller can finish a whole load before the next one resumes. */
+/** Each call finishes in its own event loop turn, so one caller can finish a whole load before the next one resumes. */
 const slowJson: Required<Hooks<unknown>> = {
   preSet: async (key, value) => json.preSet(key, value),
   postGet: (key, text) => nextTurn().then(() => json.postGet(key, text)),
@@ -29,7 +29,7 @@ describe.each([
   ['sync', json],
   ['async', slowJson],
 ])('counters with %s JSON hooks', (_name, hooks) => {
-  it('returns numbers', async () => {
+  it('returns decoded numbers from increment and get', async () => {
     const cache = cacheWith(hooks)
     expect(await cache.increment('n', 1, { ttl: 5 })).toBe(1)
     expect(await cache.increment('n', 1, { entry: true })).toEqual({ value: 2, ttl: 5 })
@@ -67,14 +67,14 @@ describe('increment', () => {
     expect([await cache.increment('n', 2), await cache.increment('n', 2)]).toEqual([2, 3])
   })
 
-  it('calls an async preSet a linear number of times', async () => {
+  it('calls an async preSet O(n) times for n concurrent increments', async () => {
     let calls = 0
     const cache = cacheWith({ preSet: async () => void calls++ })
     expect(await Promise.all(oneTo(1000).map(() => cache.increment('n')))).toEqual(oneTo(1000))
     expect(calls).toBeLessThan(2000)
   })
 
-  it('calls an async schema a linear number of times, across handles', async () => {
+  it('calls an async schema O(n) times for n concurrent increments through separate handles', async () => {
     const validate = vi.fn(async (value: unknown) => ({ value }))
     const cache = new TTLCache()
     const increment = () => cache.namespace<number>('counts', { schema: schemaOf(validate) as never }).increment('n')
@@ -134,7 +134,7 @@ describe.each(['getOrSet', 'getOrSetMany'])('%s with an async postGet', (method)
       expect([await cache.get('k'), load.mock.calls.length, hits + misses]).toEqual(['loaded', 1, 3])
     })
 
-    it.each([0, 1, 2])('does not overwrite a set that comes %i turns later', async (turns) => {
+    it.each([0, 1, 2])("doesn't overwrite a value that's set %i event loop turns later", async (turns) => {
       const { cache, call } = await setUp()
       const loading = call()
       for (let turn = 0; turn < turns; turn++) await nextTurn()
@@ -146,8 +146,8 @@ describe.each(['getOrSet', 'getOrSetMany'])('%s with an async postGet', (method)
   })
 })
 
-describe('a key that changes while getOrSet waits', () => {
-  it('is left out of the batch', async () => {
+describe('a key that changes while getOrSet awaits an async hook or schema', () => {
+  it("isn't passed to the getOrSetMany loader if it was set", async () => {
     const cache = cacheWith(slowJson)
     const loadMany = vi.fn((keys: readonly string[]) => new Map(keys.map((key) => [key, 'loaded'])))
     const [values] = await Promise.all([cache.getOrSetMany(['a', 'b', 'c'], loadMany), cache.set('b', 'set')])
@@ -168,7 +168,7 @@ describe('a key that changes while getOrSet waits', () => {
     expect(await Promise.all(calls)).toEqual(['a', 'b'])
   })
 
-  it('keeps its value while an async schema checks the stale one', async () => {
+  it('keeps the new value if it was set while the schema validated the stale one', async () => {
     const cache = new TTLCache()
     const options = { staleIfError: 60, schema: schemaOf((value) => nextTurn().then(() => ({ value }))) }
     await cache.getOrSet('k', () => 'old', options)

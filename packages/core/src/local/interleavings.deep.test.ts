@@ -1,5 +1,5 @@
 /**
- * Loads of every kind against everything that invalidates, in random orders down to the single microtask. A longer run:
+ * Interleaves every kind of load and invalidation randomly, down to individual microtasks. For a longer run, use
  * `MTAIO_CASES=100 npm run unit -- interleavings`.
  */
 import { createHash } from 'node:crypto'
@@ -12,7 +12,7 @@ import { Fence, Fences } from '../isolation/fences.js'
 
 const runs = drawnRuns(15_000)
 
-/** What breaks, if anything, in the interleavings that `drawn` names; and how many different ones there were. */
+/** Runs the interleavings that `drawn` selects, and returns any violations and the number of distinct interleavings. */
 async function explore(drawn: typeof runs) {
   const different = new Set<string>()
   let broken: readonly string[] = []
@@ -29,12 +29,12 @@ async function explore(drawn: typeof runs) {
   return { failed: details.failed, broken, details, different: different.size }
 }
 
-/** Of the few bytes that millions of them may take. */
+/** Hashes a log, so that millions of them fit in memory. */
 const digestOf = (text: string) => createHash('md5').update(text).digest('base64')
 
 describe('loads and invalidations, interleaved at every await', () => {
   it(
-    'law: no order of events serves from the cache what was read before an invalidation',
+    'never serve a cached value that was read from the source before an invalidation',
     async () => {
       const { failed, broken, details, different } = await explore(runs)
       expect({ failed, broken }, fc.defaultReportMessage(details)).toEqual({ failed: false, broken: [] })
@@ -44,7 +44,7 @@ describe('loads and invalidations, interleaved at every await', () => {
   )
 })
 
-describe('the law notices a cache', () => {
+describe('the interleaving test detects stale values in a faulty cache', () => {
   afterEach(() => void vi.restoreAllMocks())
 
   const faults: Readonly<Record<string, () => unknown>> = {

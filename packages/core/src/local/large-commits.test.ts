@@ -28,17 +28,20 @@ describe.each(Object.entries(POLICIES))('a commit to a full %s cache', (_, makeP
     return { cache, work }
   }
 
-  it.each(['maxSize', 'maxWeight'] as const)('visits a linear number of entries with %s', async (limit) => {
-    const { cache, work } = fullCache(limit)
-    const keys = keysOf('new', 500)
-    await cache.transaction((txn) => txn.setMany(keys.map((key) => [key, 1] as const)))
-    expect(work.searches).toBeLessThanOrEqual(1)
-    expect(work.slots).toBeLessThanOrEqual(2 * keys.length)
-    expect(keys.filter((key) => !cache.sync.has(key))).toEqual([])
-    expect(cache.size).toBe(SIZE)
-  })
+  it.each(['maxSize', 'maxWeight'] as const)(
+    'scans O(n) eviction candidates to add n entries under %s',
+    async (limit) => {
+      const { cache, work } = fullCache(limit)
+      const keys = keysOf('new', 500)
+      await cache.transaction((txn) => txn.setMany(keys.map((key) => [key, 1] as const)))
+      expect(work.searches).toBeLessThanOrEqual(1)
+      expect(work.slots).toBeLessThanOrEqual(2 * keys.length)
+      expect(keys.filter((key) => !cache.sync.has(key))).toEqual([])
+      expect(cache.size).toBe(SIZE)
+    },
+  )
 
-  it('needs few searches when one heavy entry evicts many others', async () => {
+  it('scans the eviction order at most 10 times when one heavy entry evicts 1,000 others', async () => {
     const { cache, work } = fullCache('maxWeight')
     await cache.transaction((txn) => txn.set('heavy', 1, { weight: 1000 }))
     expect(work.searches).toBeLessThanOrEqual(10)
@@ -69,7 +72,7 @@ describe('hot keys survive', () => {
     })
   })
 
-  it('in part when an adaptive cache is restored into a smaller one', () => {
+  it("more often than not when an adaptive cache's dump is restored into a smaller cache", () => {
     const { cache, hot } = cacheWithHotKeys(adaptive, 2000)
     const smaller = new TTLCache<number>({ maxSize: 1400, evictionPolicy: adaptive })
     restore(smaller, dump(cache))

@@ -1,9 +1,9 @@
-/** What a cache leaves in memory: measured in a process of its own after a garbage collection, with counts that leave no doubt. */
+/** Measures retained memory in a separate process after garbage collection, with counts large enough to expose any leak. */
 import { describe, expect, it } from 'vitest'
 import { runWithCore, runWithCoreFor } from '../../test-support/core-process.js'
 import { fullCollections } from '../../test-support/full-collections.js'
 
-/** Runs `program` after a first round of it that warms up; returns the megabytes that it left. */
+/** Runs `program` once to warm up, runs it again, and returns the megabytes retained. */
 async function megabytesLeftBy(program: string): Promise<number> {
   const { code, stdout, stderr } = await runWithCoreFor(
     120_000,
@@ -30,7 +30,7 @@ async function megabytesLeftBy(program: string): Promise<number> {
   return Number(stdout)
 }
 
-describe('nothing is left of', () => {
+describe("the cache doesn't leak memory for", () => {
   it.each([
     ['cleared and closed', "await view.set('k', 1); await view.clear(); await view.close()"],
     ['closed, whose entries were deleted before', "await view.set('k', 1); await view.delete('k'); await view.close()"],
@@ -58,7 +58,7 @@ describe('nothing is left of', () => {
       }
       return cache
     `)
-    // 4 kB each would be 120.
+    // Leaking 4 kB per namespace would retain 120 MB.
     expect(left).toBeLessThan(10)
   })
 
@@ -105,7 +105,7 @@ describe('nothing is left of', () => {
       for (let i = 0; i < 200; i++) clock.advance(1_000)
       return cache
     `)
-    // They take more than 80.
+    // The entries use more than 80 MB while they're cached.
     expect(left).toBeLessThan(10)
   })
 
@@ -151,11 +151,11 @@ describe('nothing is left of', () => {
       }
       return cache
     `)
-    // 4 kB each would be 80.
+    // Leaking 4 kB per load would retain 80 MB.
     expect(left).toBeLessThan(10)
   })
 
-  it('errors whose errorTtl is over, and the responses that they hold', async () => {
+  it('cached errors whose errorTtl has expired, including their attached responses', async () => {
     const left = await megabytesLeftBy(`
       const clock = new ManualClock()
       const cache = new TTLCache({ clock })
@@ -166,11 +166,11 @@ describe('nothing is left of', () => {
       }
       return cache
     `)
-    // All would be 250.
+    // Keeping every error would retain 250 MB.
     expect(left).toBeLessThan(10)
   })
 
-  it('the tags of a million invalidations beside a load that hangs and one that failed', async () => {
+  it("a million tag invalidations while one load hangs and another's error is cached", async () => {
     const left = await megabytesLeftBy(`
       const cache = new TTLCache()
       void cache.getOrSet('hangs', () => new Promise(() => {}))
@@ -181,7 +181,7 @@ describe('nothing is left of', () => {
     expect(left).toBeLessThan(10)
   })
 
-  it('callers with a signal that left a load, or got its value', async () => {
+  it('getOrSet calls with a signal that were aborted or have completed', async () => {
     const left = await megabytesLeftBy(`
       const cache = new TTLCache()
       const { signal } = new AbortController()
@@ -198,7 +198,7 @@ describe('nothing is left of', () => {
     expect(left).toBeLessThan(10)
   })
 
-  it('what the AsyncLocalStorage of a first request held', async () => {
+  it('the AsyncLocalStorage store of the first request that used it', async () => {
     const { stdout } = await runWithCore(
       `
       import { AsyncLocalStorage } from 'node:async_hooks'
@@ -226,7 +226,7 @@ describe('nothing is left of', () => {
   })
 })
 
-it('a cache that is no longer used goes with its entries, though a load has opened a connection', async () => {
+it('an unreferenced cache is garbage collected even if its loaders left timers running', async () => {
   const { stdout } = await runWithCore(
     `
     const open = async () => {
@@ -251,7 +251,7 @@ it('a cache that is no longer used goes with its entries, though a load has open
   expect(stdout).toBe('callbacks still come\ntrue\n')
 })
 
-it('a cache does not hold what it has loaded last, nor does the signal of a caller', async () => {
+it("neither the cache nor the caller's signal retains the last loaded value after clear()", async () => {
   const { stdout } = await runWithCore(
     `
     const { signal } = new AbortController()
@@ -267,15 +267,15 @@ it('a cache does not hold what it has loaded last, nor does the signal of a call
   expect(stdout).toBe('undefined false\n')
 })
 
-it('200,000 loads leave nothing that only a full garbage collection removes', async () => {
+it('200,000 loads trigger fewer than four major garbage collections', async () => {
   const loads = fullCollections(200_000, "cache.getOrSet('key ' + i, async () => 1)")
   const { stdout, stderr } = await runWithCore(`const cache = new TTLCache({ maxSize: 100 }); ${loads}`, '--expose-gc')
   expect(stderr).toBe('')
-  // Nine with a `Map` that is never renewed and a hidden class for each load.
+  // A `Map` that's never replaced, plus a hidden class per load, would cause nine collections.
   expect(Number(stdout)).toBeLessThan(4)
 })
 
-it('a handle that is let go of keeps its listeners and entries, and one that is held its statistics', async () => {
+it('namespaces keep listeners and entries after their handles are collected, and statistics while held', async () => {
   const { stdout } = await runWithCore(
     `
     const cache = new TTLCache()

@@ -1,12 +1,12 @@
-/** Entries of weight 0 in a cache that evicts for weight. */
+/** Tests zero-weight entries in a cache with `maxWeight`. */
 import { POLICIES, type PolicyFactory } from '@mtaio/policies'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { dump } from './dump.js'
 import { TTLCache } from './ttl-cache.js'
 
-describe.each(Object.entries(POLICIES))('with %s', (_, factory) => {
-  it('an eviction passes over each of them once, not each time', () => {
+describe.each(Object.entries(POLICIES))('with the %s eviction policy', (_, factory) => {
+  it("doesn't rescan zero-weight entries on every maxWeight eviction", () => {
     let looks = 0
     const counting: PolicyFactory = (capacity) => {
       const policy = factory(capacity)
@@ -22,11 +22,11 @@ describe.each(Object.entries(POLICIES))('with %s', (_, factory) => {
     for (let key = 0; key < 2_000; key++) sync.set(`free ${key}`, key, { weight: 0 })
     for (let key = 0; key < 2_000; key++) sync.set(`heavy ${key}`, key, { weight: 1 })
     expect(sync.getStats()).toMatchObject({ items: 2_100, weight: 100 })
-    // Passing over all of them each time takes 4 million.
+    // Rescanning them on every eviction would take 4 million steps.
     expect(looks).toBeLessThan(20_000)
   })
 
-  it('law: the cache keeps both limits, and its policy knows each entry once', () => {
+  it('respects maxSize and maxWeight, and tracks each entry once, after random operations', () => {
     const step = fc.record({ do: fc.constantFrom('set', 'set', 'get', 'delete'), key: fc.nat(12), weight: fc.nat(3) })
     const property = fc.property(fc.array(step, { minLength: 50, maxLength: 150 }), (steps) => {
       const cache = new TTLCache({ maxSize: 8, maxWeight: 6, evictionPolicy: factory })
@@ -43,7 +43,7 @@ describe.each(Object.entries(POLICIES))('with %s', (_, factory) => {
   })
 })
 
-it('those that were passed over leave first when there are too many entries, unless they were used since', () => {
+it('maxSize first evicts zero-weight entries that maxWeight skipped, unless they were read since', () => {
   const { sync } = new TTLCache({ maxSize: 4, maxWeight: 1 })
   sync.setMany({ used: 1, unused: 1 }, { weight: 0 })
   sync.setMany({ evicted: 1, heavy: 1 })

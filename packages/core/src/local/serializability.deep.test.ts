@@ -1,6 +1,6 @@
 /**
- * Concurrent random transactions, interleaved at every await, with writes and reads from outside as transactions of one
- * step. A longer run: `MTAIO_CASES=100 npm run unit -- serializability`.
+ * Runs random concurrent transactions, interleaved at every await. Nontransactional reads and writes count as single-step
+ * transactions. For a longer run, use `MTAIO_CASES=100 npm run unit -- serializability`.
  */
 import { CacheTransactionError } from '@mtaio/exceptions'
 import fc from 'fast-check'
@@ -18,7 +18,7 @@ const KEYS = ['a', 'b', 'c']
 const key = fc.constantFrom(...KEYS)
 const step = fc.oneof(
   fc.record({ kind: fc.constantFrom('get' as const, 'get', 'has', 'delete'), key }),
-  // A number tells who wrote it: it is drawn from so many that two are never the same.
+  // Values identify their writer, because they're drawn from a range large enough to avoid duplicates.
   fc.record({ kind: fc.constant('set' as const), key, value: fc.nat() }),
 )
 const body = fc.record({
@@ -27,7 +27,7 @@ const body = fc.record({
   explicit: fc.boolean(),
   retries: fc.nat({ max: 2 }),
 })
-/** Some run in transactions, some are done from outside, one step each. */
+/** A mix of transactions and single nontransactional operations. */
 const program = fc.record({
   transactions: fc.array(body, { minLength: 2, maxLength: 4 }),
   outside: fc.array(fc.oneof(step, fc.constant('read all' as const)), { maxLength: 3 }),
@@ -95,7 +95,7 @@ class Run {
 
   private async fromOutside(each: Step | 'read all'): Promise<void> {
     const began = ++this.now
-    // All at one moment: half of a commit could not be explained by any order.
+    // Read all keys at the same instant, because no serial order could explain a partial commit.
     const steps: Taken[] =
       each === 'read all'
         ? await Promise.all(KEYS.map(async (key) => ({ kind: 'get' as const, key, answer: await this.cache.get(key) })))
@@ -121,7 +121,7 @@ async function explore(drawn: typeof runs, open: () => Cache<number> = () => new
 
 describe('transactions, interleaved at every await', () => {
   it(
-    'law: some serial order explains all that was read and what is there in the end',
+    'are serializable: some serial order explains every read and the final state',
     async () => {
       const { failed, details, committed, conflicts } = await explore(runs)
       expect(failed, fc.defaultReportMessage(details)).toBe(false)
@@ -132,7 +132,7 @@ describe('transactions, interleaved at every await', () => {
   )
 })
 
-describe('the law notices a cache', () => {
+describe('the serializability check detects a faulty cache', () => {
   const faults: Readonly<Record<string, typeof ReferenceTransaction>> = {
     'whose commits look for no conflicts': class extends ReferenceTransaction {
       override conflicts(): string[] {
@@ -164,7 +164,7 @@ describe('the law notices a cache', () => {
     expect((await explore({ numRuns: 5000 }, () => new Faulty(new ManualClock()))).failed).toBe(true)
   })
 
-  it('but not the reference cache itself', async () => {
+  it('but accepts the correct reference cache', async () => {
     expect((await explore({ numRuns: 1000 }, () => new ReferenceCache(new ManualClock()))).failed).toBe(false)
   })
 })

@@ -5,7 +5,7 @@ import { systemClock } from '../async/clock.js'
 import { ManualClock } from '../testing/manual-clock.js'
 import { awaitReleases, PendingReleases } from './pending-releases.js'
 
-it('5,000 pending releases cost few attempts in an outage, and need no pause after it', async () => {
+it('throttles 5,000 pending lock releases during an outage, and sends them all when it ends', async () => {
   const clock = new ManualClock()
   const pending = PendingReleases.of({}, clock, () => 1)
   let isDown = true
@@ -29,7 +29,7 @@ it('5,000 pending releases cost few attempts in an outage, and need no pause aft
   expect(attempts).toBe(5200)
 })
 
-it('in a long outage the commands of one attempt end before the next begins, so that a script can exit', async () => {
+it('spaces lock release retries beyond the command timeout in a long outage, so a script can exit', async () => {
   const clock = new ManualClock()
   const times: number[] = []
   const release = async () => {
@@ -48,29 +48,33 @@ it('in a long outage the commands of one attempt end before the next begins, so 
 it.each([
   ['the cache', 15_000, undefined],
   ['a view', 1000, 15_000],
-])('a long timeout of %s leaves neither long pauses nor commands without a gap', async (_, ofCache, ofView) => {
-  const clock = new ManualClock()
-  const attempts: { at: number; timeout: number }[] = []
-  const release = async (timeout = 15_000) => {
-    attempts.push({ at: clock.now(), timeout })
-    throw new CacheConnectionError('one of the servers hangs')
-  }
-  const lock = { key: 'k', ttl: 600_000, acquire: () => true, renew: () => true, release }
-  void PendingReleases.of({}, clock, () => 1, ofCache).add(lock, ofView)
-  for (let pause = 0; pause < 240; pause++) {
-    clock.advance(250)
-    await turn()
-  }
-  const pauses = attempts.map(({ at }, index) => (attempts[index + 1]?.at ?? clock.now()) - at)
-  expect(Math.max(...pauses)).toBeLessThanOrEqual(2250)
+])(
+  'retries a lock release often, and occasionally with the full timeout, when %s has a long one',
+  async (_, ofCache, ofView) => {
+    const clock = new ManualClock()
+    const attempts: { at: number; timeout: number }[] = []
+    const release = async (timeout = 15_000) => {
+      attempts.push({ at: clock.now(), timeout })
+      throw new CacheConnectionError('one of the servers hangs')
+    }
+    const lock = { key: 'k', ttl: 600_000, acquire: () => true, renew: () => true, release }
+    void PendingReleases.of({}, clock, () => 1, ofCache).add(lock, ofView)
+    for (let pause = 0; pause < 240; pause++) {
+      clock.advance(250)
+      await turn()
+    }
+    const pauses = attempts.map(({ at }, index) => (attempts[index + 1]?.at ?? clock.now()) - at)
+    expect(Math.max(...pauses)).toBeLessThanOrEqual(2250)
 
-  // A slow server needs the full timeout, and a script needs a moment without any command before that attempt.
-  const full = attempts.filter(({ at, timeout }) => at > 5000 && timeout === 15_000)
-  expect(full).toHaveLength(3)
-  for (const { at } of full) expect(attempts.filter((each) => each.at < at && each.at + each.timeout >= at)).toEqual([])
-})
+    // A slow server needs the full timeout. Before that attempt, a script needs a moment with no command in flight so that it can exit.
+    const full = attempts.filter(({ at, timeout }) => at > 5000 && timeout === 15_000)
+    expect(full).toHaveLength(3)
+    for (const { at } of full)
+      expect(attempts.filter((each) => each.at < at && each.at + each.timeout >= at)).toEqual([])
+  },
+)
 
-it('closing waits for no release while fake timers stand still', async () => {
+it("awaitReleases doesn't block on a hung lock release under fake timers", async () => {
   vi.useFakeTimers()
   onTestFinished(() => void vi.useRealTimers())
   await expect(awaitReleases([new Promise(() => {})], systemClock)).resolves.toBeUndefined()

@@ -1,4 +1,4 @@
-/** Turns, retries and their cost, on fake timers. The same on real stores is in tests/promises/originals. */
+/** Tests lock fairness, retries, and their cost with fake timers. tests/promises/originals covers real stores. */
 import { CacheConnectionError } from '@mtaio/exceptions'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { holdLock } from '../../test-support/hold-lock.js'
@@ -31,7 +31,7 @@ function clientOf(store: Cache): Cache & Link {
 
 const sleep = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms))
 
-/** Keeps `k` busy with holds of 300 ms, and counts them. */
+/** Repeatedly holds the lock on `k` for 300 ms, and counts the holds. */
 function keepBusy(cache: Cache, callers: number): { holds: number } {
   const counts = { holds: 0 }
   const repeat = async (): Promise<void> => {
@@ -49,7 +49,7 @@ beforeEach(() => {
 afterEach(() => void vi.useRealTimers())
 
 describe('a lock that several clients share', () => {
-  it.each([1, 2, 30])('goes to another client while %i callers of one client keep it busy', async (callers) => {
+  it.each([1, 2, 30])("isn't starved by %i callers on one client when another client waits for it", async (callers) => {
     keepBusy(clientOf(store), callers)
     const other = clientOf(store)
     for (let call = 0; call < 3; call++) {
@@ -59,7 +59,7 @@ describe('a lock that several clients share', () => {
     }
   })
 
-  it('never lies idle once the other client has stopped waiting', async () => {
+  it("is reacquired without delay after another client's wait has timed out", async () => {
     const cache = clientOf(store)
     const holder = await holdLock(cache)
     const counts = keepBusy(cache, 2)
@@ -76,7 +76,7 @@ describe('a lock that several clients share', () => {
     expect(cache).toMatchObject({ transactions: 2, openHandles: 0 })
   })
 
-  it('is no longer released once it has expired', async () => {
+  it('stops retrying a failed release once it has expired', async () => {
     const cache = clientOf(store)
     const holder = await holdLock(cache, { ttl: '5s' })
     cache.isDown = true
@@ -89,7 +89,7 @@ describe('a lock that several clients share', () => {
     expect(cache).toMatchObject({ transactions, openHandles: 0 })
   })
 
-  it('keeps its waiters in an outage until their timeouts, and rejects the callers that come behind them', async () => {
+  it('keeps existing waiters queued during an outage until they time out, but rejects new callers', async () => {
     const cache = clientOf(store)
     const holder = await holdLock(cache, { ttl: '10m' })
     const ended: string[] = []

@@ -29,8 +29,8 @@ const asynchronous: Record<string, StandardSchema<Row, User>> = {
 const row = { joined: '2020-01-01' }
 const user = { joined: new Date('2020-01-01'), role: 'guest' }
 
-describe.each(Object.entries({ ...synchronous, ...asynchronous }))('%s', (name, schema) => {
-  it('a miss and a hit give the same value', async () => {
+describe.each(Object.entries({ ...synchronous, ...asynchronous }))('a schema from %s', (name, schema) => {
+  it('returns the same transformed value on a miss and on a hit', async () => {
     const cache = new TTLCache()
     const users = cache.namespace('users', { schema })
     for (let call = 0; call < 2; call++) {
@@ -42,7 +42,7 @@ describe.each(Object.entries({ ...synchronous, ...asynchronous }))('%s', (name, 
     expect(cache.getStats()).toMatchObject({ hits: 1, misses: 1, loads: 1 })
   })
 
-  it('older shapes, live or stale, are loaded once for all callers', async () => {
+  it('reloads fresh or stale values that fail validation, once for all concurrent callers', async () => {
     const clock = new ManualClock()
     const cache = new TTLCache({ clock, loading: { staleWhileRevalidate: 60 } })
     await cache.getOrSetMany(['stale', 'stale, too'], (keys) => keys.map((key) => [key, { joined: 2020 }, 10]))
@@ -58,11 +58,11 @@ describe.each(Object.entries({ ...synchronous, ...asynchronous }))('%s', (name, 
     const answers = await Promise.all([1, 2].map(() => cache.getOrSetMany(keys, load, { schema })))
     for (const values of answers) expect([...values.values()]).toEqual(keys.map(() => user))
     expect(calls.flat().sort()).toEqual(['absent', 'live', 'stale', 'stale, too'])
-    // A key does not wait for an asynchronous check of the stale value of another one.
+    // Keys don't wait for the asynchronous validation of another key's stale value.
     if (name in synchronous) expect(calls).toHaveLength(1)
   })
 
-  it('a refused value is named with its place, and staleIfError stands in for it', async () => {
+  it("rejects an invalid loaded value with the field's path, unless staleIfError has a fallback", async () => {
     const cache = new TTLCache()
     const refused = await cache.getOrSet('k', () => ({ joined: 5 }), { schema }).catch((error) => error)
     expect(refused).toBeInstanceOf(CacheValueError)
@@ -71,7 +71,7 @@ describe.each(Object.entries({ ...synchronous, ...asynchronous }))('%s', (name, 
     expect(await cache.getOrSet('k', () => ({}), { schema, force: true, staleIfError: 60 })).toEqual(user)
   })
 
-  it('a key that is deleted while its loaded value is checked stays deleted', async () => {
+  it("doesn't cache a loaded value whose key is deleted during validation", async () => {
     const cache = new TTLCache()
     const load = () => {
       queueMicrotask(() => cache.sync.delete('k'))
@@ -82,7 +82,7 @@ describe.each(Object.entries({ ...synchronous, ...asynchronous }))('%s', (name, 
 })
 
 describe('cache.sync', () => {
-  it.each(Object.entries(synchronous))('takes %s', (_, schema) => {
+  it.each(Object.entries(synchronous))('validates values with a synchronous %s schema', (_, schema) => {
     const { sync } = new TTLCache()
     sync.set('k', 'an older shape')
     expect([1, 2].map(() => sync.getOrSet('k', () => row, { schema }))).toEqual([user, user])
@@ -90,7 +90,7 @@ describe('cache.sync', () => {
     expect(sync.has('l')).toBe(false)
   })
 
-  it.each(Object.entries(asynchronous))('refuses %s', (_, schema) => {
+  it.each(Object.entries(asynchronous))('rejects a schema that returns a promise: %s', (_, schema) => {
     const users = new TTLCache().sync.namespace('users', { schema })
     expect(() => users.set('k', row)).toThrow(CacheConfigError)
     expect(() => users.getOrSet('k', () => row)).toThrow(/schema returned a promise/)
@@ -98,7 +98,7 @@ describe('cache.sync', () => {
   })
 })
 
-it('a transform that throws on a stored value makes it a miss', async () => {
+it("treats a cached value as a miss when the schema's transform throws", async () => {
   const parse = (text: string) => JSON.parse(text)
   for (const schema of [z.string().transform(parse), v.pipe(v.string(), v.transform(parse))]) {
     const cache = new TTLCache()
@@ -107,7 +107,7 @@ it('a transform that throws on a stored value makes it a miss', async () => {
   }
 })
 
-it('a schema sees values as callers do: before preSet, and after postGet', async () => {
+it('applies a schema before preSet and after postGet', async () => {
   class Wrapping extends TTLCache {
     protected override preSet(_key: string, value: unknown) {
       return { value }
@@ -123,7 +123,7 @@ it('a schema sees values as callers do: before preSet, and after postGet', async
   expect(await users.getOrSet('k', () => Promise.reject(new Error('down')), options)).toEqual(user)
 })
 
-it('types come from the schema: its input is written, its output is read', async () => {
+it("types writes as the schema's input and reads as its output", async () => {
   const cache = new TTLCache()
   const users = cache.namespace('users', { schema: zodUser })
   expectTypeOf(await users.get('k')).toEqualTypeOf<User | undefined>()

@@ -21,7 +21,7 @@ const defaults = checkLoading({ ttl: 7, tags: ['default'], staleIfError: 3 })
 it.each<[string, (options: object) => unknown]>([
   ['set', (options) => checkSetOptions(options, 7000)],
   ['getOrSet', (options) => checkLoading(options, defaults)],
-])('the fast path of %s has the same results, errors, and reads as the general path', (_method, check) => {
+])("the options fast path for %s matches the general path's results, errors, and property reads", (_method, check) => {
   for (const sample of fc.sample(properties, { seed: 1, numRuns: 400 })) {
     function outcomeOf(options: object): unknown {
       const reads: string[] = []
@@ -44,12 +44,12 @@ it.each<[string, (options: object) => unknown]>([
   }
 })
 
-it('handles ttl and tags in either order', () => {
+it('checkTtlAndTags accepts ttl and tags in either order', () => {
   expect(checkTtlAndTags({ ttl: 2, tags: ['a'] })).toEqual({ ttlMs: 2000, tags: ['a'] })
   expect(checkTtlAndTags({ tags: ['a'], ttl: 2 })).toEqual({ ttlMs: 2000, tags: ['a'] })
 })
 
-it('leaves all other input to the general path', () => {
+it('checkTtlAndTags returns undefined unless given a plain object with only ttl and tags', () => {
   for (const given of [
     undefined,
     null,

@@ -12,7 +12,7 @@ describe('statementOf', () => {
     ['n in (1, 2)', 'n in (3, 4, 5, 6)'],
     ["s not IN('a','b')", "s not IN('c','d','e')"],
     ['n in ($1, $2) limit $3', 'n in ($1, $2, $3, $4) limit $5'],
-  ])('gives %j and %j one shape, but two digests', (one, other) => {
+  ])('gives %j and %j the same query shape but different digests', (one, other) => {
     expect(of(one).shape).toBe(of(other).shape)
     expect(of(one).digest).not.toBe(of(other).digest)
   })
@@ -35,27 +35,27 @@ describe('statementOf', () => {
     ['n in ($1, $2) and f($3)', 'n in ($1, $2, $3) and f($3)'],
     ['min(1, 2)', 'min(1, 2, 3)'],
     ['s. in(1, 2)', 's. in(1, 2, 3)'],
-  ])('gives %j and %j two shapes', (one, other) => {
+  ])('gives %j and %j different query shapes', (one, other) => {
     expect(of(one).shape).not.toBe(of(other).shape)
   })
 
-  it('gives texts one digest if only their comments or their final semicolon differ', () => {
+  it('gives statements the same digest if only their comments or trailing semicolon differ', () => {
     expect(of('select 1 /* trace a */').digest).toBe(of('select 1 /* trace b */;').digest)
     expect(of("select '/* a */'").digest).not.toBe(of("select '/* b */'").digest)
   })
 
-  it('makes a sample with short lists, parameters without gaps, and no semicolon in a string', () => {
+  it('builds a sample query with shortened IN lists, renumbered parameters, and no semicolons', () => {
     const { sample } = of("select 'a;b' where n in ($2, $3, $4) and m = $5 and $1 = $5; -- c")
     expect(sample).toBe("select 'a,b' where n in ($1, $2) and m = $3 and $4 = $3")
   })
 
-  it('finds the present in any string, but not in a name or a comment', () => {
+  it("detects relative times such as 'today' in string literals, but not in identifiers or comments", () => {
     expect(of("t in ('2020-01-01', '2020-01-02', 'today')").namesPresent).toBe(true)
     expect(of('select "now", today /* now */').namesPresent).toBe(false)
   })
 })
 
-describe('a UUID in a text', () => {
+describe('a UUID in a SQL statement', () => {
   const [A, B, C] = ['a', 'b', 'c'].map((digit) => `${digit}0000000_0000_4000_8000_000000000000`) as string[]
   const pair = (template: string) => [A, B].map((uuid) => of(template.replaceAll('U', uuid!)))
 
@@ -63,7 +63,7 @@ describe('a UUID in a text', () => {
     'select "t"."id" from "t" left join "tags" "U" on "U"."id" = 1 where "U"."name" = $1',
     'select "U"."id" FROM "shop"."t" AS "U"',
     `select 1 from "t" "U" join "t" "${C}" on "U"."id" = "${C}"."id"`,
-  ])('does not count as the alias of a table: %s', (template) => {
+  ])("doesn't affect the digest when it's a table alias: %s", (template) => {
     const [one, other] = pair(template)
     expect([one!.shape, one!.digest, one!.sample]).toEqual([other!.shape, other!.digest, other!.sample])
   })
@@ -79,18 +79,18 @@ describe('a UUID in a text', () => {
     'select "x""U"."id" from "t" "U"',
     'select "mtaio alias 0"."id" from "t" "U"',
     `select 'U' from "t" "${C}"`,
-  ])('counts if it may be something else: %s', (template) => {
+  ])('affects the digest when it might not be just a table alias: %s', (template) => {
     const [one, other] = pair(template)
     expect(one!.digest).not.toBe(other!.digest)
   })
 
-  it('keeps two aliases apart', () => {
+  it('gives different digests for references to different table aliases', () => {
     const from = `from "t" "${A}" join "t" "${B}" on "${A}"."id" < "${B}"."id" where`
     expect(of(`${from} "${A}"."id" = 1`).digest).not.toBe(of(`${from} "${B}"."id" = 1`).digest)
   })
 })
 
-describe('namesPresent', () => {
+describe('namesPresent, which detects dates relative to the current time,', () => {
   it.each(['now', ' NOW ', 'tomorrow 10:00', '[yesterday,)', '{n\\ow}', '("to"day)'])('is true for %j', (value) => {
     expect(namesPresent(value)).toBe(true)
   })
@@ -100,8 +100,8 @@ describe('namesPresent', () => {
   })
 })
 
-describe('Shapes', () => {
-  it('remembers a statement, and refuses a text each time', () => {
+describe('the parsed statement cache (Shapes)', () => {
+  it('reuses a parsed statement, and always returns undefined for unsupported SQL', () => {
     const shapes = new Shapes()
     const first = shapes.of('select 1')
     expect(first).toEqual(of('select 1'))
@@ -109,7 +109,7 @@ describe('Shapes', () => {
     expect([shapes.of('select $$'), shapes.of('select $$')]).toEqual([undefined, undefined])
   })
 
-  it('knows whether a shape has come before, with any values', () => {
+  it('marks a statement as repeated when its shape was seen before with any values', () => {
     const shapes = new Shapes()
     const texts = ['select 1', 'select 2', 'select 1', 'select 1 as n', 'select 1 as n']
     expect(texts.map((text) => shapes.of(text)!.isRepeated)).toEqual([false, true, true, false, true])

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { Stats } from './stats.js'
 
-it('counts the reasons beyond the first thousand together', () => {
+it("groups cache bypass reasons beyond the first 1,000 under 'other reasons'", () => {
   const stats = new Stats()
   for (let index = 0; index < 1010; index++) stats.countBypass(`t${index} is not followed`)
   stats.countBypass('t0 is not followed')

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { firstWordOf, tokensOf } from './tokens.js'
 
 describe('tokensOf', () => {
-  it('splits a text into its values and the code around them', () => {
+  it('splits SQL into literals, parameters, and the code between them', () => {
     expect(tokensOf("select 'it''s', $12 from t where n > -1.5e3")).toEqual({
       values: [
         { kind: 'string', text: "'it''s'" },
@@ -13,13 +13,19 @@ describe('tokensOf', () => {
     })
   })
 
-  it.each(['1', '1.', '.5', '1.5', '1e5', '1.E-5', "''", "'; -- /* \" $1'"])('takes %s for one value', (text) => {
-    expect(tokensOf(`select ${text}`)?.values.map((value) => value.text)).toEqual([text])
-  })
+  it.each(['1', '1.', '.5', '1.5', '1e5', '1.E-5', "''", "'; -- /* \" $1'"])(
+    'parses %s as a single literal',
+    (text) => {
+      expect(tokensOf(`select ${text}`)?.values.map((value) => value.text)).toEqual([text])
+    },
+  )
 
-  it.each(['t1.c2', 'a$1', 'é1', '"1 \'a\' $1; -- \\"', '"a""1"'])('finds no value in the name %s', (name) => {
-    expect(tokensOf(`select ${name}`)).toEqual({ values: [], code: [`select ${name}`] })
-  })
+  it.each(['t1.c2', 'a$1', 'é1', '"1 \'a\' $1; -- \\"', '"a""1"'])(
+    'finds no literal or parameter inside the identifier %s',
+    (name) => {
+      expect(tokensOf(`select ${name}`)).toEqual({ values: [], code: [`select ${name}`] })
+    },
+  )
 
   it.each([
     ["a/* 1 ' ; */b", 'a b'],
@@ -54,7 +60,7 @@ describe('tokensOf', () => {
     ['an open comment after the semicolon', 'select 1; /*'],
     ['a NUL', 'select 1 /* \0 */'],
     ['a vertical tab, which is no space for PostgreSQL 15', 'select 1;\v'],
-  ])('refuses %s', (_, text) => {
+  ])('returns undefined for SQL with %s', (_, text) => {
     expect(tokensOf(text)).toBeUndefined()
   })
 })

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest'
 import { privateStateOf } from './private-state.js'
 
-/** Makes the class from text, because the compiler of the tests would drop its comments. */
+/** Builds the class from a string, because the test compiler would strip its comments. */
 const verdictOn = (members: string): string => privateStateOf(new Function(`return class { ${members} }`)())
 
 describe.each([
@@ -24,12 +24,12 @@ describe.each([
   'a = 1, Object.seal(this), deepFreeze(this)',
   'Object.freeze(Object.assign(this, a))',
   'return JSON.stringify(this) + Object.values(this)',
-])('%j', (statement) => {
-  it('is no private state', () => {
+])('a class whose source contains %j', (statement) => {
+  it("isn't mistaken for having private state", () => {
     expect(verdictOn(`run() { ${statement}; ${statement} }`)).toBe('none')
   })
 
-  it('hides no private state', () => {
+  it('is still detected as having private state when it also stores fields in a WeakMap', () => {
     expect(verdictOn(`run() { ${statement}; fields.set(this, 1); ${statement} }`)).toBe('certain')
   })
 })
@@ -41,6 +41,6 @@ it.each([
   ['constructor() { e = this, n = { value: {} }, t.set(e, n) }', 'possible'],
   ['a() { const e = this; return e.b } put(e) { this.b.set(e, 1) }', 'none'],
   ['get a() { return e(t, this) }', 'possible'],
-])('private state in %j is %s', (members, verdict) => {
+])('classifies the likelihood of private state in %j as %s', (members, verdict) => {
   expect(verdictOn(members)).toBe(verdict)
 })

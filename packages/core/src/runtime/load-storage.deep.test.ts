@@ -1,12 +1,12 @@
-/** From Node 24 on, a load enters its scope through an `AsyncResource`. Deep tests run on that version. */
+/** In Node.js 24 and later, a load enters its scope through an `AsyncResource`. Deep tests run on that version. */
 import { AsyncLocalStorage, createHook } from 'node:async_hooks'
 import { setImmediate } from 'node:timers/promises'
 import { describe, expect, it } from 'vitest'
 import { runWithCore } from '../../test-support/core-process.js'
 import { aroundTransaction, TTLCache } from '../index.js'
 
-describe.runIf(Number.parseInt(process.versions.node, 10) >= 24)('from Node 24 on', () => {
-  it('a loader sees the stores of its caller, and what it enters stays with the loader', async () => {
+describe.runIf(Number.parseInt(process.versions.node, 10) >= 24)('in Node.js 24 and later', () => {
+  it("a loader inherits its caller's AsyncLocalStorage store, and its enterWith doesn't leak back", async () => {
     const cache = new TTLCache<unknown>()
     const requests = new AsyncLocalStorage<string>()
     const load = async () => {
@@ -19,7 +19,7 @@ describe.runIf(Number.parseInt(process.versions.node, 10) >= 24)('from Node 24 o
     expect(seen).toEqual([['caller', 'loader'], 'caller'])
   })
 
-  it('what the callback of a database transaction enters reaches its caller', () => {
+  it('enterWith inside a synchronous aroundTransaction callback is visible to the caller', () => {
     const { sync } = new TTLCache()
     const requests = new AsyncLocalStorage<string>()
     const after = requests.run('caller', () => {
@@ -29,7 +29,7 @@ describe.runIf(Number.parseInt(process.versions.node, 10) >= 24)('from Node 24 o
     expect(after).toBe('transaction')
   })
 
-  it('a load leaves no open handle for Jest to report, also if it throws or hangs', async () => {
+  it('a load leaves no open handle for Jest to report, even if it throws or hangs', async () => {
     const cache = new TTLCache<unknown>()
     const open = new Map<number, string>()
     const hook = createHook({ init: (id, type) => open.set(id, type), destroy: (id) => open.delete(id) }).enable()
@@ -40,8 +40,8 @@ describe.runIf(Number.parseInt(process.versions.node, 10) >= 24)('from Node 24 o
     expect([...open.values()]).not.toContain('mtaio')
   })
 
-  it('synchronous loads nest 800 levels deep, and leave their keys free after an overflow', async () => {
-    // A process of its own has the default stack, and no frames of the test runner.
+  it('synchronous loads nest 800 levels deep, and their keys can load again after a stack overflow', async () => {
+    // A separate process has the default stack size and no test runner frames.
     const { stdout } = await runWithCore(`
       const { sync } = new TTLCache()
       const level = (n) => sync.getOrSet('k' + n, () => (n === 0 ? 0 : 1 + level(n - 1)))
@@ -52,7 +52,7 @@ describe.runIf(Number.parseInt(process.versions.node, 10) >= 24)('from Node 24 o
     expect(stdout.split('\n')).toEqual(['800', 'RangeError', '100000', ''])
   })
 
-  it('the error of a synchronous load names the caller, also from two calls below the load function', async () => {
+  it("a synchronous load's stack trace includes the caller, even for an error two frames below the loader", async () => {
     const { stdout } = await runWithCore(`
       const fail = () => { throw new Error('failed') }
       const query = () => fail()

@@ -2,7 +2,7 @@ import { AsyncLocalStorage, createHook } from 'node:async_hooks'
 import { setImmediate } from 'node:timers/promises'
 import { expect, it, vi } from 'vitest'
 
-it('runs outside of the AsyncLocalStorage of the caller, with no open handle for jest to report', async () => {
+it("runDetached leaves the caller's AsyncLocalStorage context without creating an open handle", async () => {
   const open = new Map<number, string>()
   const hook = createHook({ init: (id, type) => open.set(id, type), destroy: (id) => open.delete(id) }).enable()
   vi.resetModules()

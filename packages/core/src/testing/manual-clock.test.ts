@@ -3,7 +3,7 @@ import { describe, expect, it, vi } from 'vitest'
 import { ManualClock } from './manual-clock.js'
 
 describe('ManualClock', () => {
-  it('stands still until it is moved', () => {
+  it('only moves when advance is called', () => {
     const clock = new ManualClock(100)
     expect(clock.now()).toBe(100)
     clock.advance(0)
@@ -11,7 +11,7 @@ describe('ManualClock', () => {
     expect(clock.now()).toBe(102.5)
   })
 
-  it('fires timers when they are due, exactly', () => {
+  it("fires a timer once, exactly when it's due", () => {
     const clock = new ManualClock()
     const fire = vi.fn()
     clock.setTimer(fire, 10)
@@ -23,7 +23,7 @@ describe('ManualClock', () => {
     expect(clock.pendingTimers).toBe(0)
   })
 
-  it('a cancelled timer does not fire, and cancelling late is harmless', () => {
+  it("doesn't fire a canceled timer, and ignores a repeated cancellation", () => {
     const clock = new ManualClock()
     const fire = vi.fn()
     const cancel = clock.setTimer(fire, 10)
@@ -33,7 +33,7 @@ describe('ManualClock', () => {
     expect(fire).not.toHaveBeenCalled()
   })
 
-  it('a timer that sets itself again fires as often as it comes due, at its times', () => {
+  it('fires a self-rescheduling timer at each due time within one advance', () => {
     const clock = new ManualClock()
     const fired: number[] = []
     const again = () => {
@@ -55,11 +55,11 @@ describe('ManualClock', () => {
     expect(second).not.toHaveBeenCalled()
   })
 
-  it.each([-1, Number.NaN, Number.POSITIVE_INFINITY])('refuses to move by %d', (ms) => {
+  it.each([-1, Number.NaN, Number.POSITIVE_INFINITY])('throws when advanced by %d', (ms) => {
     expect(() => new ManualClock().advance(ms)).toThrow(RangeError)
   })
 
-  it('law: timers fire in the order of a stable sort by due time, whatever the steps', () => {
+  it('fires timers by due time, then creation order, for any sequence of advances', () => {
     fc.assert(
       fc.property(fc.array(fc.nat({ max: 50 })), fc.array(fc.nat({ max: 30 })), (delays, steps) => {
         const clock = new ManualClock()

@@ -20,16 +20,19 @@ it.each([
   expect([keyOf(vm.runInThisContext(source)), keyOf(vm.runInNewContext(source))]).toEqual([key, key])
 })
 
-it.each(['Date', 'Map', 'URLSearchParams'])('a subclass that is also named %s is refused', (name) => {
-  const value = vm.runInThisContext(`((Base) => new (class ${name} extends Base {})())(${name})`)
-  expect(() => keyOf(value)).toThrow(CacheKeyError)
-})
+it.each(['Date', 'Map', 'URLSearchParams'])(
+  'rejects an argument whose class extends the built-in %s under the same name',
+  (name) => {
+    const value = vm.runInThisContext(`((Base) => new (class ${name} extends Base {})())(${name})`)
+    expect(() => keyOf(value)).toThrow(CacheKeyError)
+  },
+)
 
 describe.each([
   ['useFakeTimers', () => vi.useFakeTimers({ now: 5 })],
   ['setSystemTime', () => vi.setSystemTime(5)],
-])('a date made after %s', (_name, fake) => {
-  it('has the key of a real date, also when the timers are real again', () => {
+])('a Date argument created after vi.%s', (_name, fake) => {
+  it('has the same key as a real Date, even after the fake timers are reinstalled', () => {
     fake()
     const date = new Date()
     vi.useRealTimers()
@@ -37,7 +40,7 @@ describe.each([
     expect([keyOf(date), keyOf(new Date())]).toEqual(['(Date(5))', '(Date(5))'])
   })
 
-  it('is restored if its caller changes it', () => {
+  it('is restored from the argument snapshot if the caller mutates it', () => {
     fake()
     const date = new Date()
     const snapshot = Snapshot.take([date], false)
@@ -45,7 +48,7 @@ describe.each([
     expect(snapshot.restore([date], false).map(Number)).toEqual([5])
   })
 
-  it('is refused if it is of a subclass', () => {
+  it("is rejected if it's an instance of a Date subclass", () => {
     fake()
     class Zoned extends Date {}
     expect(() => keyOf(Object.setPrototypeOf(new Date(), Zoned.prototype))).toThrow(CacheKeyError)

@@ -32,7 +32,7 @@ it.each([
   'async (réeval) => 1',
   'async (id) => id.arguments ?? id?.eval ?? 1',
   'async function (id) { return { arguments: 1, eval: 2 } }',
-])('invalidates a result that was loaded through map: %j', async (source) => {
+])("omits Array.map's extra arguments from the key, so that invalidate finds the entry: %j", async (source) => {
   const cache = new TTLCache()
   const find = withCache(cache, { namespace: 'user' })(evaluate(source))
   await Promise.all(['7', '8'].map(find))
@@ -60,7 +60,7 @@ it.each([
   expect([await find('7', 'a'), await find('7', 'b')]).toEqual(['a', 'b'])
 })
 
-describe('the warning about map', () => {
+describe('the warning about passing a cached function to Array.map', () => {
   it.each([
     ['bound one', '(async function one(id) { return 1 }).bind(null)'],
     ['bound two', '(async function two(id, options) { return 1 }).bind(null)'],

@@ -35,7 +35,7 @@ async function outcomeOf(makeArgument: string): Promise<string> {
   return stdout.trim()
 }
 
-it('a Buffer of 5 MB has the digest of its bytes as its key', async () => {
+it("derives a 5 MB Buffer argument's key from the SHA-256 of its contents", async () => {
   const digest = createHash('sha256').update(`(Buffer(${'07'.repeat(5e6)}))`)
   expect(await outcomeOf('return Buffer.alloc(5e6, 7)')).toBe(`1 n:#${digest.digest('hex')}`)
 })
@@ -46,7 +46,7 @@ it.each([
   ['a Float32Array of a million', 'return new Float32Array(1e6).fill(NaN)'],
   ['400,000 numbers', 'return Array.from({ length: 400_000 }, (_, id) => id)'],
   ['200,000 objects', 'return Array.from({ length: 200_000 }, (_, id) => ({ id }))'],
-])('%s is hashed', async (_name, makeArgument) => {
+])('caches an argument under a hashed key within a 256 MB heap: %s', async (_name, makeArgument) => {
   expect(await outcomeOf(makeArgument)).toMatch(/^1 n:#[0-9a-f]{64}$/)
 })
 
@@ -66,7 +66,7 @@ it.each([
   ['five million numbers', 'return Array(5e6).fill(1)', /this large/],
   ['20,000 times one list of 20,000', 'return Array(20_000).fill(Array(20_000).fill(1))', /this large/],
   ['a thousand times one text of 5 MB', "return Array(1000).fill('x'.repeat(5e6))", /this large/],
-])('%s has no key', async (_name, makeArgument, reason) => {
+])('throws CacheKeyError instead of running out of memory for %s', async (_name, makeArgument, reason) => {
   const outcome = await outcomeOf(makeArgument)
   expect(outcome).toMatch(/^CacheKeyError .* pass `key`/)
   expect(outcome).toMatch(reason)

@@ -1,4 +1,4 @@
-/** Values of real libraries as arguments. */
+/** Tests arguments that are values from real libraries. */
 import { TTLCache } from '@mtaio/core'
 import { CacheKeyError } from '@mtaio/exceptions'
 import Big from 'big.js'
@@ -17,7 +17,7 @@ const HEX = '6b2d00000000000000000001'
 const TIME = 1_700_000_000_000
 const berlin = () => DateTime.fromMillis(TIME, { zone: 'Europe/Berlin' })
 
-/** Makes values of which no two are equal, anew with each call. */
+/** Creates a fresh list of distinct values on each call. */
 const distinct = (): unknown[] => [
   ...[HEX, new ObjectId(HEX), new ObjectId(HEX.replace(/1$/, '2')), { _bsontype: 'ObjectId', id: HEX }],
   ...[new UUID(HEX.padEnd(32, '0')), new Binary(Buffer.from(HEX, 'hex')), new Binary(Buffer.from(HEX, 'hex'), 128)],
@@ -48,8 +48,8 @@ const echo = () => withCache(new TTLCache(), { namespace: 'n' })(async (_arg: un
 describe.each<[string, (value: unknown) => unknown]>([
   ['as arguments', (value) => value],
   ['within a query', (value) => ({ where: { field: value } })],
-])('values of libraries %s', (_name, place) => {
-  it('have results of their own, which equal values share', async () => {
+])('values from ORM, date, and decimal libraries %s', (_name, place) => {
+  it("share a cached result only when they're equal", async () => {
     const find = echo()
     const results = await Promise.all(distinct().map((value) => find(place(value))))
     expect(new Set(results).size).toBe(results.length)
@@ -57,14 +57,14 @@ describe.each<[string, (value: unknown) => unknown]>([
   })
 })
 
-it('their keys can be read, and have no name that a minifier would change', () => {
+it('derives readable keys for ObjectId, Decimal, and Sequelize operator arguments', () => {
   const { keyOf } = echo()
   expect(keyOf(new ObjectId(HEX))).toBe(`n:(ObjectId("${HEX}"))`)
   expect(keyOf(new Decimal('1.50'))).toBe('n:(Decimal("1.5"))')
   expect(keyOf({ age: { [Op.gt]: 10 } })).toBe('n:({}{"age":{Symbol("gt"):10}})')
 })
 
-it('their keys do not change when the values fill their caches', () => {
+it('keeps the keys of DateTime and ObjectId arguments stable when they memoize fields', () => {
   const { keyOf } = echo()
   const [time, id] = [berlin(), new ObjectId(HEX)]
   const before = keyOf([time, id])
@@ -72,7 +72,7 @@ it('their keys do not change when the values fill their caches', () => {
   expect(keyOf([time, id])).toBe(before)
 })
 
-it('those that format 1 took keep their keys', () => {
+it('keeps the format 1 keys for Decimal128 and Sequelize fn() arguments', () => {
   const { keyOf } = echo()
   expect(keyOf(Decimal128.fromString('1'))).toBe('n:({}Decimal128{"bytes":Buffer(01000000000000000000000000004030)})')
   expect(keyOf(fn('a', col('b')))).toBe('n:({}Fn{"args":[Col{"col":"b"}],"fn":"a"})')
@@ -82,6 +82,6 @@ it.each<[string, unknown]>([
   ['Raw with a function', Raw((column) => `${column} > 1`)],
   ['a subclass, which may hold more', new (class TenantId extends ObjectId {})()],
   ['an operator that is a symbol of one process', { [Symbol('gt')]: 1 }],
-])('%s is refused', async (_name, value) => {
+])("rejects an argument that can't form a key: %s", async (_name, value) => {
   await expect(echo()({ where: value })).rejects.toThrow(CacheKeyError)
 })

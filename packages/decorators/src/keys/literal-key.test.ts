@@ -12,7 +12,7 @@ const text = fc.oneof(
 )
 const primitive = fc.oneof(text, fc.double(), fc.integer(), fc.constantFrom(-0, true, false, null, undefined))
 
-/** Trees of arrays and object literals. `change` may make something else of each. */
+/** Generates trees of arrays and object literals. `change` can transform each node. */
 function trees(change: fc.Arbitrary<(value: any) => unknown>) {
   const { value } = fc.letrec<{ value: unknown }>((tie) => {
     const object = fc.array(fc.tuple(text, tie('value')), { maxLength: 4 }).map(Object.fromEntries)
@@ -40,7 +40,7 @@ const nearlyLiteral = fc.constantFrom<(value: any) => unknown>(
   () => 1n,
 )
 
-it('law: plain data takes the fast path, and gets the text of the general encoder', () => {
+it('the key fast path encodes any plain data exactly like the general encoder', () => {
   fc.assert(
     fc.property(trees(unchanged), (values) => {
       expect(encodeLiterals(values, [])).toBe(generalText(values))
@@ -50,7 +50,7 @@ it('law: plain data takes the fast path, and gets the text of the general encode
   )
 })
 
-it('law: whatever else the fast path takes gets the text of the general encoder', () => {
+it('the key fast path either declines unusual objects or matches the general encoder', () => {
   fc.assert(
     fc.property(trees(fc.oneof(unchanged, nearlyLiteral)), (values) => {
       const fast = encodeLiterals(values, [])
@@ -61,14 +61,14 @@ it('law: whatever else the fast path takes gets the text of the general encoder'
   )
 })
 
-it('leaves a cycle to the general encoder', () => {
+it('the key fast path declines circular structures', () => {
   const list: unknown[] = []
   list.push({ list })
   expect(encodeLiterals([list], [])).toBeUndefined()
   expect(encodeLiterals([list])).toBeUndefined()
 })
 
-it('copies each object as it is at the call', () => {
+it('encodeLiterals takes a shallow snapshot of each object that it encodes', () => {
   const query = { page: 1, ids: [1] }
   const copies: Copy[] = []
   encodeLiterals([query], copies)

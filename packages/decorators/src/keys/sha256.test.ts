@@ -6,23 +6,23 @@ import { portableSha256 } from './sha256.js'
 const expected = (text: string) => createHash('sha256').update(text).digest('hex')
 
 describe('sha256', () => {
-  it('gives the digests that FIPS 180-4 shows', () => {
+  it('matches the FIPS 180-4 test vectors', () => {
     expect(portableSha256('abc')).toBe('ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad')
     expect(portableSha256('')).toBe('e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855')
   })
 
-  it('agrees with Node at every length around the blocks', () => {
+  it('matches node:crypto for every length below 300, across block boundaries', () => {
     for (let length = 0; length < 300; length++)
       expect(portableSha256('a'.repeat(length))).toBe(expected('a'.repeat(length)))
   })
 
-  it('law: agrees with Node for any text', () => {
+  it('matches node:crypto for random strings', () => {
     fc.assert(
       fc.property(fc.string({ unit: 'binary', maxLength: 200 }), (text) => portableSha256(text) === expected(text)),
     )
   })
 
-  it('agrees with Node for a text of 4 MiB', () => {
+  it('matches node:crypto for a 4 MiB string', () => {
     const long = 'ä€x'.repeat(700_000)
     expect(portableSha256(long)).toBe(expected(long))
   })

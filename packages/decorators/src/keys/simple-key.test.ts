@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { argumentKey, ClassNames, simpleKey } from './argument-key.js'
 
-it('a simple key equals the key that the general path derives', () => {
+it('simpleKey returns the same key as argumentKey for every primitive that it accepts', () => {
   const edgeCases = [0, -0, Number.NaN, Infinity, 1e21, 7n, '', '(7)', '#7', '\ud800', '😀']
   const everyLength = Array.from({ length: 600 }, (_, length) => 'a'.repeat(length))
   const random = fc.oneof(fc.double(), fc.integer(), fc.string(), fc.boolean())

@@ -14,7 +14,7 @@ beforeEach(() => {
   return () => vi.restoreAllMocks()
 })
 
-/** One process's client of a cache that others share. */
+/** Simulates one process's client for a shared cache. */
 function client(): Cache {
   const methods = (['getOrSet', 'getEntry', 'set', 'delete'] as const).map((name) => [name, store[name].bind(store)])
   return Object.fromEntries(methods)
@@ -22,7 +22,7 @@ function client(): Cache {
 
 describe('two minified builds', () => {
   it.each(['byFunction', 'byMethod', 'bySubclass', 'byArgument'] as const)(
-    'that have one key for two things share no results, while the processes of one build do: %s',
+    "don't share results when their keys collide, although processes of one build do: %s",
     async (find) => {
       const [salaries, profiles] = await Promise.all([minifiedBuild('salary'), minifiedBuild('profile')])
       expect(await salaries.start(client(), 'A')[find]('7')).toBe('salary 7 by A')
@@ -33,7 +33,7 @@ describe('two minified builds', () => {
     },
   )
 
-  it('share no load, even of functions with one source, in one process and one cache', async () => {
+  it("don't coalesce loads in one cache, even for functions with identical source and keys", async () => {
     const builds = await Promise.all([minifiedBuild('salary'), minifiedBuild('profile')])
     const [salary, profile] = builds.map((build) => build.start(store, 'A').byFunction)
     expect(`${Reflect.get(salary, 'original')}`).toBe(`${Reflect.get(profile, 'original')}`)
@@ -41,7 +41,7 @@ describe('two minified builds', () => {
     expect(await Promise.all([salary('7'), profile('7')])).toEqual(['salary 7 by A', 'profile 7 by A'])
   })
 
-  it("remove each other's results, and share those of a namespace", async () => {
+  it("can invalidate each other's results, and share results under an explicit namespace", async () => {
     const builds = await Promise.all([minifiedBuild('salary'), minifiedBuild('profile')])
     const [before, after] = builds.map((build) => build.start(client(), 'A'))
     await before.byFunction('7')
@@ -52,19 +52,19 @@ describe('two minified builds', () => {
 })
 
 describe('a minified build', () => {
-  it('takes no result without a fingerprint, as format 1 stored them', async () => {
+  it('ignores a cached result without a fingerprint, as stored by format 1', async () => {
     const { byFunction } = (await minifiedBuild('profile')).start(client(), 'A')
     await store.set(byFunction.keyOf('7'), 'salary 7')
     expect(await byFunction('7')).toBe('profile 7 by A')
   })
 
-  it('reads what its cachePut has stored', async () => {
+  it('reads results stored by its own cachePut', async () => {
     const application = (await minifiedBuild('profile')).start(client(), 'A')
     await application.putBySubclass('7')
     expect(await application.bySubclass('7')).toBe('saved')
   })
 
-  it('keeps its results to one process, and says so, where it cannot read its file', async () => {
+  it("warns and doesn't share results between processes when it can't read its own file", async () => {
     const build = await minifiedBuild('profile')
     vi.spyOn(process, 'getBuiltinModule').mockReturnValue(undefined)
     const [one, two] = ['A', 'B'].map((name) => build.start(client(), name).byFunction)
@@ -76,10 +76,10 @@ describe('a minified build', () => {
     expect(warned.mock.calls[0][0]).toMatch(/processes do not share its results\. Pass `namespace`/)
   })
 
-  it('is not taken for the build that has replaced its file since it started', async () => {
+  it("doesn't use the results of a newer build that replaced its file after it started", async () => {
     const build = await minifiedBuild('profile')
     const old = build.start(client(), 'old')
-    // The times of files are coarse.
+    // File timestamps have a coarse resolution.
     await sleep(30)
     await appendFile(build.file, '\n// The next version.')
     await build.start(client(), 'new').byFunction('7')
@@ -87,7 +87,7 @@ describe('a minified build', () => {
   })
 })
 
-it('results of format 1 under an ordinary name are read', async () => {
+it("reads format 1 results without a fingerprint when the function's name isn't minified", async () => {
   await store.setMany({ 'findUser:7': 'stored', 'get:7': 'stored' })
   const [findUser, get] = new Function('return [async function findUser(t){}, async function get(id) {}]')()
   for (const original of [findUser, get]) expect(await withCache(client())(original)('7')).toBe('stored')

@@ -41,7 +41,7 @@ describe.each([
     expect(() => read({ 'tls-key': file(other) })).toThrow(/--tls-key doesn't match/)
   })
 
-  it('accepts a combined file with comments', () => {
+  it('accepts one PEM file that combines the key, certificates, and comments', () => {
     const text = `# Bundle\n${key}\n${cert}\n${cert}\n`
     const path = file(text)
     const tls = read({ 'tls-key': path, 'tls-cert': path, [caOption]: path })
@@ -55,7 +55,7 @@ it.each(['tls-key', 'tls-cert', 'tls-client-ca'])('a server command rejects an e
   }
 })
 
-it('a client command uses TLS with the defaults if its files are empty placeholders', () => {
+it('a client command uses the default TLS settings if its TLS files are empty', () => {
   expect(clientTls({ 'tls-key': file(''), 'tls-cert': file(''), 'tls-ca': file('') })).toEqual({})
 })
 

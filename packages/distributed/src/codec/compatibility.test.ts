@@ -1,4 +1,4 @@
-/** Clients of format 1 and of today share servers during a deployment, so each reads what the other writes. */
+/** Format 1 clients and current clients share servers during a deployment, so each must read the other's values. */
 import fc from 'fast-check'
 import { Packr } from 'msgpackr'
 import { describe, expect, it } from 'vitest'
@@ -9,29 +9,29 @@ const codec = new ValueCodec()
 const written = payloadsOfFormat(1)
 const hex = (bytes: Uint8Array) => Buffer.from(bytes).toString('hex')
 
-describe('the values of format 1', () => {
+describe('compatibility with values stored in format 1', () => {
   const samples = Object.entries({ ...sampleValues(), ...laterSampleValues() })
 
-  it.each(samples)('are read: %s', (name, value) => {
+  it.each(samples)('decodes the recorded value: %s', (name, value) => {
     expect(codec.decode('key', written[name])).toStrictEqual(value)
   })
 
-  it.each(samples)('are written byte for byte as then: %s', (name, value) => {
+  it.each(samples)('encodes a value to exactly the recorded bytes: %s', (name, value) => {
     const encoded = codec.encode('key', value)
     expect([encoded.codec, hex(encoded.payload)]).toEqual([written[name].codec, hex(written[name].payload)])
   })
 
-  it('are read when compressed', async () => {
+  it('decodes a compressed value', async () => {
     expect(await codec.decode('key', written.compressed)).toStrictEqual(COMPRESSIBLE)
   })
 
-  it('include numbers that a codec of the user wrote', () => {
+  it('decodes a number that a custom codec wrote', () => {
     const own = new ValueCodec({ codec: { encode: () => '', decode: (bytes) => JSON.parse(`${Buffer.from(bytes)}`) } })
     expect(own.decode('key', written['custom number'])).toBe(5)
   })
 })
 
-it('law: plain values have the bytes that msgpackr gives them', () => {
+it('encodes any plain value to the same bytes as msgpackr', () => {
   const packr = new Packr({ mapsAsObjects: false })
   const plain = fc.anything({
     withDate: true,

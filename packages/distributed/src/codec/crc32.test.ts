@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { crc32 } from './crc32.js'
 
-/** Bit by bit, as the polynomial says. */
+/** A reference implementation that computes the CRC bit by bit from the polynomial. */
 function slowly(bytes: Uint8Array, seed: number): number {
   let rest = ~seed >>> 0
   for (const byte of bytes) {
@@ -18,11 +18,11 @@ describe('crc32', () => {
     ['a', 0xe8b7be43],
     ['123456789', 0xcbf43926],
     ['The quick brown fox jumps over the lazy dog', 0x414fa339],
-  ])('gives the published value of %j', (text, sum) => {
+  ])('matches the published test vector for %j', (text, sum) => {
     expect(crc32(new TextEncoder().encode(text), 0, text.length)).toBe(sum)
   })
 
-  it('gives what the polynomial says, for short and for long ones', () => {
+  it('matches a bit-by-bit reference implementation for short and long inputs', () => {
     fc.assert(
       fc.property(
         fc.uint8Array({ maxLength: 1000, size: 'max' }),

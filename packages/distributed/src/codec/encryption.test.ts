@@ -20,35 +20,35 @@ const entry = entryWith({
   payload: new TextEncoder().encode('the secret'),
 })
 
-/** Encrypted and through the envelope, as on a node. */
+/** Returns the entry as a server would: encrypted, encoded as an envelope, and decoded again. */
 const storedBy = (encryption: Encryption): StoredEntry =>
   decodeRecord(encodeRecord(encryption.encrypt(KEY, entry), at(0), { key: KEY, owner: 0, depth: 1 }), KEY)
 
 describe('Encryption', () => {
   const one = new Encryption([OLD])
 
-  it.each([',', ', ', ' ', '\n'])('takes all keys of a string that lists them with %j', (separator) => {
+  it.each([',', ', ', ' ', '\n'])('parses a string of keys separated by %j', (separator) => {
     const both = new Encryption([NEW, OLD].map((key) => key.toString('base64')).join(separator))
     expect([...both.secrets].map((secret) => Buffer.from(secret))).toEqual([NEW, OLD])
   })
 
-  it('refuses a list with a key that was cut short', () => {
+  it('rejects a key list that contains a truncated key', () => {
     expect(() => new Encryption(`${NEW.toString('base64')},abc`)).toThrow(CacheConfigError)
   })
 
-  it('decrypts what it encrypted, which cannot be read on the nodes', () => {
+  it('stores no plaintext, and decrypts back to the original entry', () => {
     const there = storedBy(one)
     expect(Buffer.from(there.payload).includes('secret')).toBe(false)
     expect(one.decrypt(KEY, there)).toMatchObject(entry)
   })
 
-  it('encrypts no two values alike', () => {
+  it('produces a different ciphertext each time for the same value', () => {
     const seen = new Set<string>()
     for (let i = 0; i < 100; i++) seen.add(Buffer.from(one.encrypt(KEY, entry).payload).toString('hex'))
     expect(seen.size).toBe(100)
   })
 
-  it('rotates keys: the first encrypts, all decrypt', () => {
+  it('encrypts with the first key and decrypts with any key, so that keys can be rotated', () => {
     const during = new Encryption([NEW, OLD])
     const after = new Encryption([NEW])
     const [old, fresh] = [storedBy(one), storedBy(during)]
@@ -58,7 +58,7 @@ describe('Encryption', () => {
     expect(() => one.decrypt(KEY, fresh)).toThrow(CacheSerializationError)
   })
 
-  it('refuses a value under another key, or with another lifetime, codec, fingerprint or tags, also by its head', () => {
+  it('rejects an entry whose cache key or metadata was changed, even when reading only the header', () => {
     const there = storedBy(one)
     const forged: [string, Partial<StoredEntry>][] = [
       ['app:other', {}],
@@ -82,11 +82,11 @@ describe('Encryption', () => {
     }
   })
 
-  it('refuses the payload of another value of the same key', () => {
+  it('rejects a payload swapped in from another write of the same key', () => {
     expect(() => one.decrypt(KEY, { ...storedBy(one), payload: storedBy(one).payload })).toThrow(/was changed/)
   })
 
-  it('law: refuses any change of any bit of payload or seal, and a payload that is cut off', () => {
+  it('rejects a truncated payload, and any flipped bit in the payload or authentication tag', () => {
     const there = storedBy(one)
     const { payload, seal } = there
     fc.assert(
@@ -103,7 +103,7 @@ describe('Encryption', () => {
     )
   })
 
-  it('seals a new lifetime without the payload, also under an older key, and not for an entry that was changed', () => {
+  it('authenticates a new TTL from the header alone, even with an old key, but not a forged header', () => {
     const during = new Encryption([NEW, OLD])
     const there = storedBy(one)
     const head = { ...there, payload: NO_BYTES }
@@ -114,14 +114,14 @@ describe('Encryption', () => {
     expect(() => during.reseal(KEY, forged, { ...forged, ...lifetime })).toThrow(/was changed/)
   })
 
-  it('refuses values that are not encrypted, and without keys those that are', () => {
+  it('rejects unencrypted values when enabled, and encrypted values when disabled', () => {
     expect(() => one.decrypt(KEY, entry)).toThrow(/cannot read 'key': .*`namespace`/)
     const none = new Encryption(undefined)
     expect(none.decrypt(KEY, none.encrypt(KEY, entry))).toBe(entry)
     expect(() => none.decrypt(KEY, storedBy(one))).toThrow(/`encryption`/)
   })
 
-  it('refuses an invalid key without showing it', () => {
+  it('rejects an invalid key without including it in the error', () => {
     const secret = 'c2hvcnQgc2VjcmV0'
     for (const keys of [[], 5, secret, [OLD, secret], [undefined], null]) {
       const making = () => new Encryption(keys as never)

@@ -1,4 +1,4 @@
-/** The memory that the store really takes, as the runtime measures it. Its own count cannot show what it forgets to count. */
+/** Measures the store's memory through the runtime, because the store's own accounting can't reveal what it omits. */
 import { setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
 import { lru } from '@mtaio/policies'
@@ -21,18 +21,21 @@ function usedBytes() {
 it.each([
   { valueBytes: 50, leastPayload: 0.4 },
   { valueBytes: 2000, leastPayload: 0.7 },
-])('a full store of $valueBytes-byte values really takes about maxMemory', ({ valueBytes, leastPayload }) => {
-  const before = usedBytes()
-  const store = new ByteStore({ maxMemory: MAX_MEMORY, evictionPolicy: lru })
-  const value = new Uint8Array(valueBytes)
-  const key = Buffer.alloc(20)
-  // Each entry is replaced twice, so whatever an eviction leaves behind adds up.
-  for (let index = 0; store.evictions <= 2 * store.size; index++) {
-    key.writeUInt32BE(index)
-    store.set(key, 0, key.length, value, Number.POSITIVE_INFINITY)
-  }
+])(
+  "a store that's full of $valueBytes-byte values uses about maxMemory of real memory",
+  ({ valueBytes, leastPayload }) => {
+    const before = usedBytes()
+    const store = new ByteStore({ maxMemory: MAX_MEMORY, evictionPolicy: lru })
+    const value = new Uint8Array(valueBytes)
+    const key = Buffer.alloc(20)
+    // Each entry is replaced twice, so whatever an eviction leaves behind adds up.
+    for (let index = 0; store.evictions <= 2 * store.size; index++) {
+      key.writeUInt32BE(index)
+      store.set(key, 0, key.length, value, Number.POSITIVE_INFINITY)
+    }
 
-  expect((usedBytes() - before) / MAX_MEMORY).toBeLessThan(1.25)
-  // A store could also keep its limit by holding few entries.
-  expect((store.size * (key.length + valueBytes)) / MAX_MEMORY).toBeGreaterThan(leastPayload)
-})
+    expect((usedBytes() - before) / MAX_MEMORY).toBeLessThan(1.25)
+    // Rule out a store that stays within its limit by holding too few entries.
+    expect((store.size * (key.length + valueBytes)) / MAX_MEMORY).toBeGreaterThan(leastPayload)
+  },
+)

@@ -44,8 +44,8 @@ const bytes = (length: number, fill = 1) => new Uint8Array(length).fill(fill)
 /** The envelope of an invalidation timestamp. */
 const invalidation = Buffer.concat([Buffer.of(1, 1), bytes(14), bytes(12, 0)])
 
-describe('the store', () => {
-  it('holds what a map would, whatever is done', () => {
+describe("the embedded server's store", () => {
+  it('behaves like a Map with TTLs for any sequence of operations', () => {
     const key = fc.integer({ min: 0, max: 60 }).map((i) => `key:${i}`)
     const value = fc.tuple(fc.oneof(fc.nat(60), fc.nat(9000), fc.nat(70_000)), fc.nat(255))
     const action = fc.oneof(
@@ -84,7 +84,7 @@ describe('the store', () => {
     )
   })
 
-  it('evicts by its policy within maxSize', () => {
+  it('evicts the least recently used entry when it exceeds maxSize', () => {
     const cache = new Cache({ maxSize: 3 })
     for (const key of ['a', 'b', 'c']) cache.set(key, bytes(10))
     cache.get('a')
@@ -102,7 +102,7 @@ describe('the store', () => {
     let seed = 1
     for (let i = 0; i < 30_000; i++) {
       seed = (seed * 48_271) % 2_147_483_647
-      // Sizes change over time, so that the room of small records must serve large ones and back.
+      // Sizes change over time, so space freed by small records must be reused for large ones, and vice versa.
       const length = (seed % 400) * (i % 10_000 < 5_000 ? 1 : 10)
       expect(set(`key:${seed % 15_000}`, bytes(length))).toBe(true)
       most = Math.max(most, store.memory)
@@ -111,7 +111,7 @@ describe('the store', () => {
     expect(most).toBeGreaterThan(0.8 * maxMemory)
   })
 
-  it('refuses a record that cannot fit, and changes nothing', () => {
+  it("rejects a record that's too large to fit, and keeps the existing entries", () => {
     const cache = new Cache({ maxMemory: 4 * MB })
     cache.set('a', bytes(10))
     expect(cache.set('b', bytes(4 * MB))).toBe(false)
@@ -119,16 +119,16 @@ describe('the store', () => {
     expect([cache.store.size, cache.get('a')?.length]).toEqual([1, 10])
   })
 
-  it('never evicts invalidation timestamps, and says when they take an eighth of the memory', () => {
+  it('never evicts invalidation timestamps, and reports when they use an eighth of its memory', () => {
     const cache = new Cache({ maxMemory: 2 * MB, maxSize: 10 })
     for (const key of ['t1', 't2']) cache.set(key, invalidation)
     for (let i = 0; i < 1000; i++) cache.set(`key:${i}`, bytes(100))
     expect(cache.store.size).toBe(12)
-    // They take the place of no other entry.
+    // Timestamps don't evict other entries.
     for (const key of ['t2', 't3']) cache.set(key, invalidation)
     expect(cache.store.size).toBe(13)
     expect(cache.find('t1')).toBeGreaterThanOrEqual(0)
-    // One that is overwritten is an entry like any other, and the other way round.
+    // A timestamp that's overwritten with a value becomes a normal entry, and vice versa.
     cache.set('t1', bytes(100))
     cache.set('key:999', invalidation)
     for (let i = 0; i < 1000; i++) cache.set(`key:${i % 500}`, bytes(100))
@@ -140,7 +140,7 @@ describe('the store', () => {
     expect(cache.set('key', bytes(1000))).toBe(true)
   })
 
-  it('visits every entry that is there during the whole scan, whatever comes and goes meanwhile', () => {
+  it('returns every key that exists throughout a scan, despite concurrent writes and deletes', () => {
     const cache = new Cache()
     for (let i = 0; i < 2000; i++) cache.set(`stays:${i}`, bytes(20))
     const seen = new Set<string>()
@@ -156,7 +156,7 @@ describe('the store', () => {
     for (let i = 0; i < 2000; i++) expect(seen).toContain(`stays:${i}`)
   })
 
-  it('reports every change with its key', () => {
+  it('calls onChange with the key for every write, eviction, TTL change, and expiration', () => {
     const cache = new Cache({ maxSize: 2 })
     const changed: string[] = []
     cache.store.onChange = (key) => changed.push(Buffer.from(key).toString())
@@ -219,7 +219,7 @@ describe('compaction', () => {
   })
 })
 
-it('a full adaptive store keeps most one-time codes until they are read', () => {
+it("a full store with adaptive eviction keeps most one-time codes until they're read", () => {
   const [CODES, WAITING, REQUESTS_PER_CODE] = [4000, 6, 10]
   const cache = new Cache({ maxSize: 200, evictionPolicy: adaptive })
   const [random, value] = [seededRandom(1), Uint8Array.of(1)]

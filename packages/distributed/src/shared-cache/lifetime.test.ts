@@ -3,7 +3,7 @@ import { ManualClock } from '@mtaio/core/testing'
 import { expect, it } from 'vitest'
 import { openFile, tempPath } from '#kit/clients/cache-files.js'
 
-it('a read does not renew a sliding entry after touch has given it a TTL below its limit', async () => {
+it("a read doesn't renew a sliding entry after touch has shortened its TTL", async () => {
   const clock = new ManualClock()
   const cache = openFile(tempPath(), { clock })
   await cache.set('k', 1, { sliding: 100, ttl: 1000 })

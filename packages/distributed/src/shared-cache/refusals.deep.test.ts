@@ -1,5 +1,8 @@
 // @vitest-environment-options { "needsSqlite": true }
-/** What a shared cache refuses because a later read would be wrong: names that a store confuses, and values that a codec spoils. */
+/**
+ * Tests input that a shared cache rejects because a later read would be wrong: names that the store can't tell apart,
+ * and values that the codec alters.
+ */
 import { type Cache, TTLCache } from '@mtaio/core'
 import { CacheConfigError, CacheKeyError, CacheSerializationError } from '@mtaio/exceptions'
 import { describe, expect, it } from 'vitest'
@@ -9,8 +12,8 @@ import { requireRedis, startRedisServer } from '#kit/servers/redis-server.js'
 
 const [HALF, OTHER_HALF] = ['\ud800', '\ud801']
 
-describe('a name with half of a surrogate pair', () => {
-  it.runIf(requireRedis())('is refused on Redis, where it would stand for other names, too', async () => {
+describe('a namespace, tag, or fingerprint with a lone surrogate', () => {
+  it.runIf(requireRedis())('is rejected on Redis, where it would collide with other names', async () => {
     const server = await startRedisServer()
     const cache = openCache([server])
     await cache.set('k', 'old')
@@ -44,7 +47,7 @@ describe('a name with half of a surrogate pair', () => {
     ['in memory', () => new TTLCache()],
     ['in a file', () => openFile(tempPath())],
     ['in a file with a near cache', () => openFile(tempPath(), { nearCache: true })],
-  ])('is a name of its own %s', async (_, open) => {
+  ])('stays distinct from other lone surrogates %s', async (_, open) => {
     const cache = open()
     await cache.namespace(HALF).set('k', 1)
     expect([await cache.namespace(HALF).get('k'), await cache.namespace(OTHER_HALF).get('k')]).toEqual([1, undefined])
@@ -55,7 +58,7 @@ describe('a name with half of a surrogate pair', () => {
   })
 })
 
-it.each(['', HALF])('touch and add refuse the key %j, and leave the entry of a similar key alone', async (key) => {
+it.each(['', HALF])('touch and add reject the invalid key %j without affecting a similar valid key', async (key) => {
   const cache = openFile(tempPath())
   await cache.set('\ufffd', 'kept', 60)
   await expect(cache.touch(key, '1h')).rejects.toThrow(CacheKeyError)
@@ -63,14 +66,14 @@ it.each(['', HALF])('touch and add refuse the key %j, and leave the entry of a s
   expect(await cache.ttl('\ufffd')).toBeLessThanOrEqual(60)
 })
 
-describe.each([false, true])("with codec: 'json' and a schema that is asynchronous: %s", (isAsync) => {
+describe.each([false, true])("with codec: 'json' and a schema (async: %s)", (isAsync) => {
   const schemaOf = (accepts: (at: unknown) => boolean) => {
     const check = (value: any) => (accepts(value.at) ? { value } : { issues: [{ message: 'expected a date' }] })
     return { '~standard': { version: 1, validate: isAsync ? async (value: unknown) => check(value) : check } } as const
   }
   const value = { at: new Date(0) }
 
-  it('a value that every read would miss is refused, naming the codec', async () => {
+  it('rejects a value whose JSON form fails the schema, with an error that names the codec', async () => {
     const schema = schemaOf((at) => at instanceof Date)
     const root = openFile(tempPath(), { codec: 'json' })
     const cache = root.namespace('n', { schema })
@@ -93,7 +96,7 @@ describe.each([false, true])("with codec: 'json' and a schema that is asynchrono
     }
   })
 
-  it('a value whose JSON the schema accepts is stored', async () => {
+  it('stores a value whose JSON form passes the schema', async () => {
     const schema = schemaOf((at) => at instanceof Date || typeof at === 'string')
     const cache = openFile(tempPath(), { codec: 'json' }).namespace('n', { schema })
     await cache.set('k', value)

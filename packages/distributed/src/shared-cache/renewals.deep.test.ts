@@ -1,5 +1,5 @@
 // @vitest-environment-options { "needsSqlite": true }
-/** A new lifetime and the start of a forced load leave the value as it is, so they are no conflict. */
+/** Renewing a TTL or starting a forced load doesn't change the value, so neither causes a transaction conflict. */
 import type { Cache } from '@mtaio/core'
 import { ManualClock } from '@mtaio/core/testing'
 import { describe, expect, it } from 'vitest'
@@ -9,7 +9,7 @@ import { deferred } from '../../../core/src/testing/contract/assert.js'
 const KINDS = cachePairs()
 const SLIDING = { sliding: 10, ttl: 3600, tags: ['t'] }
 
-/** Resolves when the load has been called, with what ends it. */
+/** Resolves once the loader has been called, with a function that completes the load. */
 async function beginForcedLoad(cache: Cache<any>, key: string) {
   const source = deferred()
   const call = cache.getOrSet(key, source.load, { force: true })
@@ -21,7 +21,7 @@ async function beginForcedLoad(cache: Cache<any>, key: string) {
 }
 
 describe.each(KINDS)('a transaction %s', (_, open) => {
-  /** Adds 1 to what `from` holds and writes that to `to`. Does not try again after a conflict. */
+  /** Adds 1 to the value of `from`, and writes the result to `to`. Doesn't retry after a conflict. */
   async function addAround(cache: Cache<any>, from: string, to: string, meanwhile: () => Promise<unknown>) {
     let runs = 0
     await cache.transaction(async (txn) => {
@@ -32,7 +32,7 @@ describe.each(KINDS)('a transaction %s', (_, open) => {
     })
   }
 
-  it('commits although its key gets new lifetimes, or forced loads of it begin', async () => {
+  it('commits even if a key that it read has its TTL renewed or starts a forced load', async () => {
     const clock = new ManualClock()
     const [a, b] = await open({ clock })
     for (const to of ['{k}', '{k}other']) {
@@ -67,7 +67,7 @@ describe.each(KINDS)('a transaction %s', (_, open) => {
     }
   })
 
-  it('still meets a conflict if the value changes beside a renewal or a forced load', async () => {
+  it('still conflicts if the value changes between two TTL renewals', async () => {
     const [a, b] = await open()
     const ends: ((value: unknown) => Promise<unknown>)[] = []
     const changes = [

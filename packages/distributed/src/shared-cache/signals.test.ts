@@ -1,4 +1,4 @@
-/** Signals without `throwIfAborted`, as in the jsdom of Jest 29. There the cache's own signals lack the method, too. */
+/** Tests signals that lack `throwIfAborted`, as in Jest 29's jsdom, where the cache's own signals lack it too. */
 import { withLock } from '@mtaio/core'
 import { afterEach, beforeEach, expect, it, onTestFinished } from 'vitest'
 import { CacheNode } from '../embedded/cache-node.js'
@@ -17,7 +17,7 @@ async function openCache(): Promise<DistributedCache> {
   return cache
 }
 
-it('calls work until their signal aborts, and then reject with its reason', async () => {
+it('without throwIfAborted, operations work until the signal aborts, then reject with its reason', async () => {
   const controller = new AbortController()
   const cache = (await openCache()).with({ signal: controller.signal })
   await cache.setMany([['written', 1]])
@@ -31,12 +31,12 @@ it('calls work until their signal aborts, and then reject with its reason', asyn
   await expect(cache.get('written')).rejects.toBe(reason)
 })
 
-it('a load takes its lease', async () => {
+it("getOrSet with singleFlight: 'cluster' works when AbortSignal lacks throwIfAborted", async () => {
   const cache = await openCache()
   expect(await cache.getOrSet('key', async () => 1, { singleFlight: 'cluster' })).toBe(1)
 })
 
-it('a lock is taken', async () => {
+it('withLock works when AbortSignal lacks throwIfAborted', async () => {
   const { signal } = new AbortController()
   expect(await withLock(await openCache(), 'key', () => 'ran', { signal })).toBe('ran')
 })

@@ -6,7 +6,9 @@ import { StoreClient } from './store-client.js'
 
 type Found = Lookup & { readonly version: number }
 
-/** Just enough of a store for these checks: it has one entry, and `unlocked` takes a round trip between its check and its write. */
+/**
+ * A minimal store with one entry. The method named by `unlocked` takes a round trip between its check and its write.
+ */
 function clientOf(unlocked?: string): StoreClient {
   let entry: StoredEntry | undefined
   let version = 0
@@ -46,11 +48,11 @@ function clientOf(unlocked?: string): StoreClient {
   return new StoreClient({ clock: performance, now: Date.now, namespace: () => space } as unknown as CacheStore)
 }
 
-describe.each(Object.entries(raceChecks))('%s', (name, check) => {
+describe.each(Object.entries(raceChecks))('the store contract check "%s"', (name, check) => {
   const method = /fill|replace|touch|commit|lease/.exec(name)![0]
   const run = (client: StoreClient): Promise<void> => check(client, client, () => {})
 
-  it('passes an atomic store', () => expect(run(clientOf())).resolves.toBeUndefined())
-  it(`fails a store whose ${method} takes no lock`, () =>
+  it('passes for a store whose operations are atomic', () => expect(run(clientOf())).resolves.toBeUndefined())
+  it(`fails for a store whose ${method} isn't atomic`, () =>
     expect(run(clientOf(method))).rejects.toThrow('one atomic step'))
 })

@@ -5,7 +5,7 @@ import { EvictedKeys, UNITS } from './evicted-keys.js'
 const ENTRIES = 4096
 const hashOf = (key: number) => Math.imul(key + 1, 0x9e3779b1) ^ 0x5bd1e995
 
-/** After so many evictions. */
+/** Returns the history after the given number of evictions. */
 function full(evictions = 10 * ENTRIES): EvictedKeys {
   const keys = new EvictedKeys()
   keys.fit(ENTRIES)
@@ -14,7 +14,7 @@ function full(evictions = 10 * ENTRIES): EvictedKeys {
 }
 
 describe('EvictedKeys', () => {
-  it('remembers most of the latest evictions: how often each key was used, and how long ago it left', () => {
+  it('recalls the use count and eviction age of over 95% of recently evicted keys', () => {
     const keys = full()
     let found = 0
     let mistaken = 0
@@ -30,7 +30,7 @@ describe('EvictedKeys', () => {
     expect(found / ENTRIES).toBeGreaterThan(0.95)
   })
 
-  it('forgets keys after a while, and mistakes few new ones for others', () => {
+  it('has a false positive rate below 0.2% for old and unseen keys', () => {
     const keys = full()
     let taken = 0
     for (let key = 0; key < 7 * ENTRIES; key++) if (keys.recall(hashOf(key)) >= 0) taken++
@@ -38,7 +38,7 @@ describe('EvictedKeys', () => {
     expect(taken / (14 * ENTRIES)).toBeLessThan(0.002)
   })
 
-  it('recalls one once', () => {
+  it('forgets a key once it has been recalled', () => {
     const keys = full()
     const last = hashOf(10 * ENTRIES - 1)
     expect(keys.recall(last)).toBe(0)
@@ -46,7 +46,7 @@ describe('EvictedKeys', () => {
     expect(keys.uses).toBe(0)
   })
 
-  it('halves the uses of a key as often as those of the entries', () => {
+  it("halves an evicted key's use count each time the cache halves its own counts", () => {
     const keys = full()
     for (const [times, count] of [15, 7, 3, 1, 0].entries()) {
       keys.add(hashOf(-1), 15)
@@ -56,7 +56,7 @@ describe('EvictedKeys', () => {
     }
   })
 
-  it('is a map of the latest, where buckets do not overflow', () => {
+  it("behaves like a Map as long as its buckets don't overflow", () => {
     const random = seededRandom(1)
     const keys = new EvictedKeys()
     keys.fit(ENTRIES)
@@ -76,12 +76,12 @@ describe('EvictedKeys', () => {
     }
   })
 
-  it('has 12 bytes an entry', () => {
+  it('uses 12 bytes per cache entry', () => {
     const { records } = full() as unknown as { records: Int32Array }
     expect(records.byteLength).toBe(12 * ENTRIES)
   })
 
-  it('forgets all keys for a cache that is more than twice as large', () => {
+  it('forgets all keys when the cache grows to more than twice its size', () => {
     const keys = full()
     keys.fit(2 * ENTRIES)
     expect(keys.recall(hashOf(10 * ENTRIES - 1))).toBe(0)

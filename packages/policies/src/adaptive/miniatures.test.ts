@@ -4,7 +4,7 @@ import { seededRandom } from '../testing/seeded-random.js'
 import { Miniatures } from './miniatures.js'
 import { SETTINGS, type Setting, TwoQueues } from './two-queues.js'
 
-/** One cache of hashes on a map. */
+/** A standalone reference cache of hashes, backed by a `Map`. */
 class Alone {
   readonly slotOf = new Map<number, number>()
   readonly hashes: number[] = []
@@ -34,8 +34,8 @@ class Alone {
   }
 }
 
-describe('Miniatures', () => {
-  it.each([1, 2, 50, 300])('of %i entries hit as separate caches do', (capacity) => {
+describe("the adaptive policy's simulated caches (Miniatures)", () => {
+  it.each([1, 2, 50, 300])('produce the same hits as standalone caches with a capacity of %i', (capacity) => {
     const random = seededRandom(capacity)
     const miniatures = new Miniatures(SETTINGS, capacity)
     const caches = SETTINGS.map((setting) => new Alone(setting, capacity))

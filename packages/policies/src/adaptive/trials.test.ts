@@ -10,7 +10,7 @@ interface Inside {
   miniatures: { capacity: number }
 }
 
-/** Makes requests as the policy does. Returns how many were for sampled keys. */
+/** Makes requests the way the policy does, and returns how many were for sampled keys. */
 function ask(trials: Trials, requests: number, key: (at: number) => number): number {
   let sampled = 0
   for (let at = 1; at <= requests; at++) {
@@ -22,8 +22,8 @@ function ask(trials: Trials, requests: number, key: (at: number) => number): num
   return sampled
 }
 
-describe('Trials', () => {
-  it('look at all keys of a small cache and at one in 64 of a large one, in miniatures of at most 2048 entries', () => {
+describe("the adaptive policy's tuner (Trials)", () => {
+  it('samples fewer keys as the cache grows, and simulates at most 2,048 entries', () => {
     for (const [entries, rate, capacity] of [
       [1, 1, 1],
       [100, 1, 100],
@@ -40,7 +40,7 @@ describe('Trials', () => {
     }
   })
 
-  it('look at no more than a bounded number of requests at first, and one in 32 in the long run', () => {
+  it('simulates at most about one request in 32 after an initial budget of 200,000', () => {
     const trials = new Trials(50)
     ask(trials, 3_000_000, (at) => at % 70)
     const { looked } = trials as unknown as Inside
@@ -48,7 +48,7 @@ describe('Trials', () => {
     expect(looked).toBeGreaterThan(200_000 + 3_000_000 / 64)
   })
 
-  it('find what suits bursts, and then what suits a loop', () => {
+  it('enlarges the admission queue for bursty traffic, and shrinks it for a looping pattern', () => {
     const trials = new Trials(400)
     // Each key is requested twice, with up to two hundred requests in between.
     ask(trials, 60_000, (at) => (at % 2 === 0 ? at : at - 1 - 2 * (at % 100)))
@@ -64,7 +64,7 @@ const setting = (share: number): Setting => ({ share, keeps: false, promotes: fa
 const BOTH = 0b11
 const SECOND = 0b10
 
-/** The setting chosen after requests of which so many in a hundred hit only with the second, or only with the first. */
+/** Returns the chosen setting when `second`% of requests hit only with the second setting, and `first`% only with the first. */
 function after(
   requests: number,
   second: number,
@@ -81,8 +81,8 @@ function after(
   return present
 }
 
-describe('Scores', () => {
-  it('stay with the present setting until another is ahead by more than chance and cost', () => {
+describe("scoring the adaptive policy's settings", () => {
+  it('keeps the current setting until another has significantly more hits', () => {
     expect(after(64, 0, 0)).toBe(0)
     expect(after(100_000, 0, 0)).toBe(0)
     expect(after(100_000, 0, 5)).toBe(0)
@@ -90,21 +90,21 @@ describe('Scores', () => {
     expect(after(20_000, 6, 4)).toBe(1)
   })
 
-  it('forget', () => {
+  it('weights recent hits more than older ones', () => {
     const scores = new Scores([setting(0.1), setting(0.2)], 100)
     expect(after(50_000, 10, 0, scores)).toBe(1)
-    // The first is ahead now, and has been for a fifth of the time.
+    // The first setting now leads, but only for a fifth as many requests.
     expect(after(10_000, 0, 10, scores)).toBe(0)
   })
 
-  it('ask for more where more would have to move', () => {
+  it('requires a larger lead before switching to a setting that moves more entries', () => {
     const near = new Scores([setting(0.1), setting(0.11)], 10_000)
     const far = new Scores([setting(0.1), setting(0.9)], 10_000)
     expect(after(10_000, 4, 0, near)).toBe(1)
     expect(after(10_000, 4, 0, far)).toBe(0)
   })
 
-  it('compare after every 64 requests', () => {
+  it('compares settings once every 64 requests', () => {
     const scores = new Scores([setting(0.1)], 10)
     const blocks = Array.from({ length: 640 }, () => scores.add(1)).filter(Boolean)
     expect(blocks).toHaveLength(10)

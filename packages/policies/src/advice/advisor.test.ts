@@ -13,14 +13,14 @@ function adviceAfter(advisor: Advisor, requests: number, key: (at: number) => nu
   return advisor.advice()
 }
 
-/** Key `k` about as often as 1 / (k + 1). */
+/** Generates key `k` with a frequency roughly proportional to 1 / (k + 1). */
 function zipf(keys: number): () => number {
   const random = seededRandom(5)
   return () => Math.floor((keys + 1) ** (random(2 ** 30) / 2 ** 30)) - 1
 }
 
 describe('Advisor', () => {
-  it('says exactly what each policy hits where all keys are sampled', () => {
+  it("reports each policy's exact hit ratio when all keys are sampled", () => {
     const capacity = 100
     const next = zipf(2000)
     const keys = Array.from({ length: 60 * capacity }, next)
@@ -41,7 +41,7 @@ describe('Advisor', () => {
     }
   })
 
-  it('is within its error in about 95 of 100 cases where some keys are sampled', () => {
+  it('keeps at least 90% of estimates within their error margin when only some keys are sampled', () => {
     const capacity = 6000
     let [within, all] = [0, 0]
     for (const key of [zipf(20 * capacity), (at: number) => at % (3 * capacity)].slice(0, cases(2))) {
@@ -62,14 +62,14 @@ describe('Advisor', () => {
     expect(within / all).toBeGreaterThanOrEqual(0.9)
   })
 
-  it('recommends another policy or size in words', () => {
+  it('recommends a better policy, and summarizes the effect of doubling the size', () => {
     const advisor = new Advisor({ capacity: 100, policy: lru, policies: POLICIES })
     const { best, summary } = adviceAfter(advisor, 6000, (at) => at % 150)
     expect(['w-tinylfu', 'adaptive']).toContain(best.policy)
     expect(summary).toMatch(/^hit ratio now 0.0 % \(± 0.0\); .*double the size 100.0 % .*at this size/)
   })
 
-  it('answers from the first request on, and does no work between complete samples', () => {
+  it('gives advice before a sample completes, and starts a new sample only when advice is requested', () => {
     let made = 0
     const policy = (capacity: number) => {
       made++
@@ -80,7 +80,7 @@ describe('Advisor', () => {
     expect(adviceAfter(advisor, 500, (at) => at % 50).rows[1]!.hitRatio).toBe(0.9)
     const complete = adviceAfter(advisor, 5500, (at) => at % 50)
     expect(complete).toMatchObject({ requests: 5000, rows: [{}, { hitRatio: 1 }, {}] })
-    // The next sample has begun, and the complete one is the answer until it ends.
+    // The next sample has started, but `advice` returns the previous one until it completes.
     expect(adviceAfter(advisor, 3000, () => 1)).toBe(complete)
     expect(made).toBe(6)
     adviceAfter(advisor, 3000, (at) => at)
@@ -89,7 +89,7 @@ describe('Advisor', () => {
     expect(made).toBe(9)
   })
 
-  it('knows keys that were stored before they were read', () => {
+  it('counts the first read of a previously written key as a hit', () => {
     const advisor = new Advisor({ capacity: 100, policy: lru })
     advisor.write(1)
     advisor.read(1)
@@ -106,7 +106,7 @@ describe('Advisor', () => {
     expect(capacities).toEqual([1, 1, 2, 1024, 2048, 4096, 1024, 2048, 4096])
   })
 
-  it('refuses a cache without a number of entries', () => {
+  it("rejects an unknown policy or a capacity that isn't positive and finite", () => {
     for (const capacity of [0, Number.NaN, Number.POSITIVE_INFINITY]) {
       expect(() => new Advisor({ capacity, policy: lru })).toThrow('finite number of entries')
     }

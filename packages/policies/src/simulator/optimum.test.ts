@@ -5,7 +5,7 @@ import { Optimum } from './optimum.js'
 import { RequestsBuilder, requestsOf } from './requests.js'
 import { simulate } from './simulate.js'
 
-/** The most hits of all possible choices of what to evict or to refuse. */
+/** Finds the maximum number of hits by trying every eviction and admission choice. */
 function bestOfAll(keys: readonly string[], capacity: number): number {
   const known = new Map<string, number>()
   const from = (at: number, residents: readonly string[]): number => {
@@ -32,8 +32,8 @@ function bestOfAll(keys: readonly string[], capacity: number): number {
 const keysFrom = (alphabet: string, maxLength: number) =>
   fc.array(fc.constantFrom(...alphabet), { minLength: 1, maxLength, size: 'max' })
 
-describe('Optimum', () => {
-  it('hits as often as the best of all choices', () => {
+describe('the optimal offline policy (Optimum)', () => {
+  it('gets as many hits as an exhaustive search of eviction choices', () => {
     fc.assert(
       fc.property(keysFrom('abcdef', 14), fc.integer({ min: 1, max: 4 }), (keys, capacity) => {
         expect(new Optimum(requestsOf(keys)).at(capacity).hits).toBe(bestOfAll(keys, capacity))
@@ -42,12 +42,12 @@ describe('Optimum', () => {
     )
   })
 
-  it('refuses a newcomer where that is better', () => {
-    // With one place: keeping a hits twice, while a forced insertion of b and c would hit never.
+  it("doesn't admit a new entry when that yields more hits", () => {
+    // With a capacity of 1, keeping `a` gives two hits, while always admitting `b` and `c` gives none.
     expect(new Optimum(requestsOf(['a', 'b', 'a', 'c', 'a'])).at(1).hits).toBe(2)
   })
 
-  it('is beaten by no policy', () => {
+  it('gets at least as many hits as every built-in policy', () => {
     fc.assert(
       fc.property(keysFrom('abcdefghijklmnop', 200), fc.integer({ min: 1, max: 12 }), (keys, capacity) => {
         const requests = requestsOf(keys)
@@ -59,28 +59,28 @@ describe('Optimum', () => {
     )
   })
 
-  it('with weights never stores more than fits, and evicts nothing for an entry that does not fit', () => {
+  it("respects the weight limit, and evicts nothing for an entry that can't fit", () => {
     const optimumOf = (requests: [string, number][]) => {
       const builder = new RequestsBuilder()
       for (const [key, weight] of requests) builder.add(key, weight)
       return new Optimum(builder.build())
     }
-    // B would need the places of a and b, and a is requested before it.
+    // `B` would displace both `a` and `b`, and `a` is requested again before `B` is.
     const tight = optimumOf(Array.from('abBaBb', (key) => [key, key === 'B' ? 2 : 1]))
     expect(tight.isExact).toBe(false)
     expect(tight.at(2).hits).toBe(2)
     const { hits, weightHitRatio } = optimumOf(Array.from('aXaXaX', (key) => [key, key === 'X' ? 5 : 1])).at(4)
     expect(hits).toBe(2)
     expect(weightHitRatio).toBeCloseTo(2 / 18)
-    // What weighs nothing always stays.
+    // Zero-weight entries are never evicted.
     expect(optimumOf(Array.from('zabcabcz', (key) => [key, key === 'z' ? 0 : 1])).at(1).hits).toBe(2)
   })
 
-  it('hits nothing without requests', () => {
+  it('reports zero hits and ratios for an empty trace', () => {
     expect(new Optimum(requestsOf([])).at(1)).toEqual({ requests: 0, hits: 0, hitRatio: 0, weightHitRatio: 0 })
   })
 
-  it.each([0, -1, Number.NaN])('refuses a capacity of %d', (capacity) => {
+  it.each([0, -1, Number.NaN])('rejects a capacity of %d', (capacity) => {
     expect(() => new Optimum(requestsOf(['a'])).at(capacity)).toThrow(/above 0/)
   })
 })

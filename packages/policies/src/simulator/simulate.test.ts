@@ -9,7 +9,7 @@ import { simulate } from './simulate.js'
 
 type Weighed = [key: string, weight: number]
 
-/** LRU by the order of a Map. Entries of weight 0 stay. */
+/** A reference LRU based on `Map` order. It never evicts zero-weight entries. */
 function plainLru(requests: readonly Weighed[], capacity: number) {
   const residents = new Map<string, number>()
   let hits = 0
@@ -42,7 +42,7 @@ function traceOf(requests: readonly Weighed[]) {
   return builder.build()
 }
 
-/** Refuses all new entries once it is full. */
+/** Rejects all new entries once it's full. */
 class Closed extends FIFO {
   readonly admits = true
   private newest = -1
@@ -58,7 +58,7 @@ class Closed extends FIFO {
 }
 
 describe('simulate', () => {
-  it('hits as a plain LRU does', () => {
+  it('counts the same hits as a reference LRU', () => {
     fc.assert(
       fc.property(weighed, fc.integer({ min: 1, max: 14 }), (requests, capacity) => {
         const units = requests.map(([key]): Weighed => [key, 1])
@@ -68,7 +68,7 @@ describe('simulate', () => {
     )
   })
 
-  it('hits as a plain LRU does where entries are weighed', () => {
+  it('counts the same hits as a reference LRU with weighted entries', () => {
     fc.assert(
       fc.property(weighed, fc.integer({ min: 1, max: 40 }), (requests, capacity) => {
         const reported = simulate(traceOf(requests), { policy: lru, capacity })
@@ -80,13 +80,13 @@ describe('simulate', () => {
     )
   })
 
-  it('lets an admission policy refuse new entries', () => {
+  it('lets an admission policy reject new entries', () => {
     const requests = requestsOf(['a', 'b', 'c', 'c', 'a', 'b'])
     expect(simulate(requests, { policy: () => new Closed(), capacity: 2 }).hits).toBe(2)
     expect(simulate(requests, { policy: fifo, capacity: 2 }).hits).toBe(1)
   })
 
-  it('gives the policy one hash for each key, and uses slots again', () => {
+  it('passes the policy a stable, distinct hash for each key, and reuses freed slots', () => {
     const hashes = new Map<number, number>()
     let largest = 0
     const spy = (): Policy => {
@@ -105,7 +105,7 @@ describe('simulate', () => {
     expect(largest).toBe(9)
   })
 
-  it('refuses what it cannot run', () => {
+  it('rejects a capacity of 0 and an unknown policy', () => {
     const requests = requestsOf(['a'])
     expect(() => simulate(requests, { policy: lru, capacity: 0 })).toThrow(CacheConfigError)
     expect(() => simulate(requests, { policy: 'lur' as never, capacity: 1 })).toThrow(/cannot be 'lur'/)
@@ -117,7 +117,7 @@ describe('RequestsBuilder', () => {
     expect([...requestsOf(['ключ', '', 'ключ', 'x'.repeat(10_000), 'x'.repeat(10_001)]).ids]).toEqual([0, 1, 0, 2, 3])
   })
 
-  it('keeps keys apart that differ little', () => {
+  it('assigns distinct IDs to 300,000 similar keys', () => {
     const builder = new RequestsBuilder()
     const keys = Array.from({ length: 300_000 }, (_, at) => String(at))
     for (const round of [0, 1]) {
@@ -127,7 +127,7 @@ describe('RequestsBuilder', () => {
     }
   })
 
-  it('takes 1 for the weight of an entry that has none', () => {
+  it("defaults a request's weight to 1, and rejects invalid weights", () => {
     const builder = new RequestsBuilder()
     for (let at = 0; at < 5_000; at++) builder.add(`${at}`)
     expect(builder.build().weights).toBeUndefined()
@@ -139,7 +139,7 @@ describe('RequestsBuilder', () => {
     }
   })
 
-  it('sums the weight of one entry for each key', () => {
+  it("counts each key's weight only once in totalWeight", () => {
     expect(totalWeight(traceOf(Array.from('abacb', (key, at) => [key, at + 1])))).toBe(1 + 2 + 4)
     expect(totalWeight(requestsOf(['a', 'b', 'a']))).toBe(2)
   })

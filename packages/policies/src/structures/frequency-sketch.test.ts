@@ -29,7 +29,7 @@ describe('FrequencySketch', () => {
     expect(above).toBeLessThan(100)
   })
 
-  it('counts up to 15', () => {
+  it('saturates its counters at 15', () => {
     const sketch = sketchFor(10)
     for (let count = 1; count < 20; count++) {
       sketch.count(-1)
@@ -38,7 +38,7 @@ describe('FrequencySketch', () => {
     expect(sketch.estimate(0)).toBe(0)
   })
 
-  it('loses no count when it grows', () => {
+  it('preserves its estimates when it grows', () => {
     const sketch = sketchFor(1)
     for (let key = 0; key < 4; key++) for (let count = 0; count <= key; count++) sketch.count(hashOf(key))
     const before = [0, 1, 2, 3].map((key) => sketch.estimate(hashOf(key)))
@@ -46,7 +46,7 @@ describe('FrequencySketch', () => {
     expect([0, 1, 2, 3].map((key) => sketch.estimate(hashOf(key)))).toEqual(before)
   })
 
-  it('halves all counts after a period, and what it counted with them', () => {
+  it('halves all counters and its sample count at the end of each period', () => {
     const sketch = sketchFor(8)
     sketch.period = 20
     for (let count = 0; count < 13; count++) sketch.count(hashOf(1))
@@ -54,14 +54,14 @@ describe('FrequencySketch', () => {
     expect([1, 2].map((key) => sketch.estimate(hashOf(key)))).toEqual([13, 6])
     sketch.count(hashOf(2))
     expect([1, 2].map((key) => sketch.estimate(hashOf(key)))).toEqual([6, 3])
-    // 20 less the two odd ones, by two: 9 were counted, 11 are missing.
+    // The sample count is now (20 - 2 odd counts) / 2 = 9, so the next halving takes 11 more.
     for (let count = 0; count < 10; count++) sketch.count(hashOf(3))
     expect(sketch.estimate(hashOf(1))).toBe(6)
     sketch.count(hashOf(3))
     expect([1, 2].map((key) => sketch.estimate(hashOf(key)))).toEqual([3, 1])
   })
 
-  it('takes 8 to 16 bytes an entry', () => {
+  it('uses 8 to 16 bytes per entry', () => {
     for (const entries of [8, 9, 1_000, 1_024, 1_025]) {
       const { table } = sketchFor(entries) as unknown as { table: Int32Array }
       expect(table.byteLength / entries).toBeGreaterThanOrEqual(8)

@@ -12,7 +12,7 @@ function hashesOf(queue: GhostQueue): number[] {
 
 const hashes = fc.oneof(
   fc.nat(40),
-  // All in one run of the table, or at the edges of 32 bits.
+  // These hashes share one probe sequence or lie at the 32-bit boundaries.
   fc.nat(40).map((n) => Math.imul(n, 0x144cbc89) >>> 0),
   fc.constantFrom(0, 0x7fffffff, 0x80000000, 0xffffffff),
 )
@@ -24,7 +24,7 @@ const step = fc.oneof(
 )
 
 describe('GhostQueue', () => {
-  it('is an array of which the latest are kept', () => {
+  it('matches an array model over random push, take, and trimTo calls', () => {
     fc.assert(
       fc.property(fc.array(step, { maxLength: 300, size: 'max' }), (steps) => {
         const queue = new GhostQueue()
@@ -47,7 +47,7 @@ describe('GhostQueue', () => {
     )
   })
 
-  it('takes no more memory after a million ghosts', () => {
+  it('keeps its memory bounded over a million insertions', () => {
     const queue = new GhostQueue()
     for (let hash = 0; hash < 1_000_000; hash++) {
       queue.push(hash)

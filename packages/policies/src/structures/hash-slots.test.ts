@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { HashSlots } from './hash-slots.js'
 
-/** The longest search that a table can need. */
+/** Returns the length of the table's longest probe sequence. */
 function longestRun({ table }: { table: Int32Array }): number {
   let [longest, run] = [0, 0]
   for (const entry of table) {
@@ -11,13 +11,13 @@ function longestRun({ table }: { table: Int32Array }): number {
   return longest
 }
 
-it('keeps searches short for hashes that were chosen to make them long', () => {
+it('keeps probe sequences short for hashes chosen to collide in another table', () => {
   const { multiplier } = new HashSlots() as unknown as { multiplier: number }
   const chosen: number[] = []
   for (let hash = 0; chosen.length < 5_000; hash++) {
     if (Math.imul(hash ^ (hash >>> 15), multiplier) >>> 24 === 7) chosen.push(hash)
   }
-  // One table in two thousand is unlucky, but not three in a row.
+  // About one table in 2,000 gets an unlucky multiplier, so take the best of three.
   const runs = [1, 2, 3].map(() => {
     const slots = new HashSlots()
     for (const hash of chosen) slots.add(hash)

@@ -56,7 +56,7 @@ class Routes {
     return { isShared: wrapped[0] === wrapped[1], found, deleted, cleared }
   }
 
-  /** What Nest does to its stores when it closes, then whether the cache still works. */
+  /** Disconnects the stores as Nest does on shutdown, and then reports whether the cache still works. */
   @Get('disconnect')
   async disconnect() {
     await this.manager.disconnect()

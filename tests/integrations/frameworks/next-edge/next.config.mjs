@@ -1,4 +1,4 @@
 import config, { LEAN_BUILD } from '../next/next.config.mjs'
 
-// An application of its own, because Next.js refuses edge routes beside 'use cache'.
+// This is a separate application because Next.js doesn't allow edge routes together with 'use cache'.
 export default { ...config, experimental: LEAN_BUILD }

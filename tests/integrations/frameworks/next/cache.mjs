@@ -3,7 +3,7 @@ import { DistributedCache } from '@mtaio/distributed'
 
 const { NODES } = process.env
 
-/** What Next.js keeps its pages and data in: a cluster, if there is one. */
+/** The cache for Next.js pages and data. It's distributed if `NODES` is set. */
 export const cache = NODES ? new DistributedCache({ nodes: NODES.split(',') }) : new TTLCache()
 cache.on('error', () => {})
 // For pages/api/evict.js, whose bundle would have a copy of this module.

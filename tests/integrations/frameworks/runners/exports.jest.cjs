@@ -9,7 +9,7 @@ test.each([
   ['@mtaio/distributed', 'createCache'],
   ['@mtaio/distributed/node', 'CacheNode'],
   ['@mtaio/distributed/sqlite', 'SqliteCache'],
-])('%s loads as the first entry, and jest.spyOn replaces its %s', (specifier, name) => {
+])('%s loads without other entry points, and jest.spyOn can replace its %s export', (specifier, name) => {
   const original = require(specifier)[name]
   const spy = jest.spyOn(require(specifier), name).mockReturnValue('replaced')
   expect(require(specifier)[name]()).toBe('replaced')

@@ -56,21 +56,21 @@ module.exports = function suite(runner, load, faked) {
     }),
   }
 
-  describe.each(Object.keys(caches))('%s', (name) => {
+  describe.each(Object.keys(caches))('under fake timers, with %s', (name) => {
     let cache
     beforeEach(() => {
       cache = caches[name]()
     })
     afterEach(() => cache.close())
 
-    test('dates, bytes and long texts come back', async () => {
+    test('dates, buffers, and long strings round-trip', async () => {
       const text = 'é'.repeat(22_000)
       await cache.set(text, { at: new Date(), bytes: Buffer.from('ab'), text })
       const found = await cache.get(text)
       expect([found.at.getTime(), `${found.bytes}`, found.text]).toEqual([Date.now(), 'ab', text])
     })
 
-    test('loads, counters, transactions and invalidations end', async () => {
+    test('loads, increments, transactions, and invalidations complete without advancing the timers', async () => {
       expect(await cache.getOrSet('tagged', async () => 1, { tags: ['t'] })).toBe(1)
       expect(await Promise.all([cache.increment('count'), cache.increment('count')])).toEqual([1, 2])
       await cache.transaction(async (tx) => tx.set('count', (await tx.get('count')) + 1))
@@ -88,7 +88,7 @@ module.exports = function suite(runner, load, faked) {
 
     // A real Redis keeps its own time.
     if (name !== 'a real Redis') {
-      test('the timers move TTLs', async () => {
+      test("advancing the timers past an entry's TTL expires it", async () => {
         await cache.set('short', 1, '30s')
         await cache.set('long', 2, '1h')
         runner.advanceTimersByTime(31_000)
@@ -96,13 +96,13 @@ module.exports = function suite(runner, load, faked) {
       })
     }
 
-    test.each(['2001-01-01', '2101-01-01'])('entries with a TTL are kept if the date is %s', async (date) => {
+    test.each(['2001-01-01', '2101-01-01'])('an entry with a TTL is readable when the date is %s', async (date) => {
       runner.setSystemTime(new Date(date))
       await cache.set('k', new Date(), '1h')
       expect((await cache.get('k'))?.toISOString().slice(0, 10)).toBe(date)
     })
 
-    test('withCache takes built-in objects', async () => {
+    test('withCache builds stable, distinct keys from built-in objects such as Date and URL', async () => {
       let runs = 0
       const find = mtaio.withCache(cache, { namespace: 'find' })(async (_argument) => ++runs)
       const builtIns = () => [
@@ -117,7 +117,7 @@ module.exports = function suite(runner, load, faked) {
       expect(find.keyOf(new Date(5))).toBe('find:(Date(5))')
     })
 
-    test('cachePut and cacheEvict change what withCache finds', async () => {
+    test('cachePut replaces a withCache result, and cacheEvict removes it', async () => {
       const options = { namespace: 'day', key: (day) => day }
       const find = mtaio.withCache(cache, options)(async (_day) => 'loaded')
       await mtaio.cachePut(cache, options)(async (_day) => 'put')(new Date())
@@ -126,13 +126,13 @@ module.exports = function suite(runner, load, faked) {
       expect(await find(new Date())).toBe('loaded')
     })
 
-    test('SessionStore calls back', async () => {
+    test('SessionStore stores and returns a session', async () => {
       const store = new mtaio.SessionStore(cache)
       await promisify(store.set).call(store, 'id', { cookie: {}, user: 7 })
       expect((await promisify(store.get).call(store, 'id')).user).toBe(7)
     })
 
-    test('the limiters count, also by a long key', async () => {
+    test('both rate limit stores count a request, and RateLimitStore accepts a long key', async () => {
       const store = new mtaio.RateLimitStore(cache)
       store.init({ windowMs: 60_000 })
       expect((await store.increment('k'.repeat(5000))).totalHits).toBe(1)
@@ -140,14 +140,14 @@ module.exports = function suite(runner, load, faked) {
       expect((await throttler.increment('k', 60_000, 5, 60_000, 'default')).totalHits).toBe(1)
     })
 
-    test('the stores of Keyv and unstorage keep a value', async () => {
+    test('the Keyv and unstorage adapters store and return a value', async () => {
       const [keyv, driver] = [new mtaio.KeyvStore(cache), mtaio.cacheDriver(cache)]
       await keyv.set('k', 'of Keyv', 60_000)
       await driver.setItem('k', 'of unstorage')
       expect([await keyv.get('k'), await driver.getItem('k')]).toEqual(['of Keyv', 'of unstorage'])
     })
 
-    test('the store of undici keeps a response', async () => {
+    test('HttpCacheStore stores and returns a response', async () => {
       const store = new mtaio.HttpCacheStore(cache)
       const key = { origin: 'https://example.com', method: 'GET', path: '/', headers: {} }
       const times = { cachedAt: Date.now(), staleAt: Date.now() + 60_000, deleteAt: Date.now() + 60_000 }
@@ -155,7 +155,7 @@ module.exports = function suite(runner, load, faked) {
       expect(`${(await store.get(key)).body}`).toBe('body')
     })
 
-    test('the cache handler of Next.js keeps and revalidates data', async () => {
+    test('the Next.js cache handler returns fetch data until its tag is revalidated', async () => {
       const Handler = mtaio.createCacheHandler(cache)
       const context = { kind: 'FETCH', tags: ['t'] }
       await new Handler().get('k', context)
@@ -169,7 +169,7 @@ module.exports = function suite(runner, load, faked) {
     // Jest's jsdom has none of the globals that supertest, the Cache API and `'use cache'` need themselves.
     if (typeof Response === 'undefined') return
 
-    test('Express answers requests with a session and a limit', async () => {
+    test('Express keeps a session across requests and enforces a rate limit', async () => {
       const app = require('express')()
       const store = new mtaio.SessionStore(cache)
       app.use(require('express-rate-limit').rateLimit({ limit: 2, store: new mtaio.RateLimitStore(cache) }))
@@ -183,13 +183,13 @@ module.exports = function suite(runner, load, faked) {
       expect([first.body, second.body, third.status]).toEqual([1, 2, 429])
     })
 
-    test('the Cache API keeps a response', async () => {
+    test('WebCacheStorage stores and returns a response', async () => {
       const responses = await new mtaio.WebCacheStorage(cache).open('pages')
       await responses.put('https://example.com/', new Response('body', { headers: { 'cache-control': 'max-age=60' } }))
       expect(await (await responses.match(new NodeURL('https://example.com/'))).text()).toBe('body')
     })
 
-    test("the handler for 'use cache' keeps a result", async () => {
+    test("the 'use cache' handler stores and returns a result", async () => {
       const handler = mtaio.createUseCacheHandler(cache)
       await handler.get('k')
       runner.advanceTimersByTime(10)
@@ -199,7 +199,7 @@ module.exports = function suite(runner, load, faked) {
     })
   })
 
-  test('getOrSet loads when its server has stopped', async () => {
+  test('getOrSet falls back to the loader under fake timers when the server has stopped', async () => {
     const stopping = new mtaio.CacheNode({ port: 0 })
     await stopping.start()
     const cache = onServer({ nodes: stopping.address })

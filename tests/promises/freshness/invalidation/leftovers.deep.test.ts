@@ -1,4 +1,4 @@
-/** What an invalidation must remove although it fails at first, and what it must leave alone. */
+/** Tests which entries an invalidation removes even if it fails at first, and which ones it must leave alone. */
 
 import { ManualClock } from '@mtaio/core/testing'
 import { describe, expect, it, vi } from 'vitest'
@@ -31,8 +31,8 @@ async function openImpatient(servers: readonly { port: number }[], options = {})
   return cache
 }
 
-describe.runIf(requireRedis())('a queued change', () => {
-  it('removes what a client has written just after it has cleared another namespace', async () => {
+describe.runIf(requireRedis())('a delete or invalidation in the retry queue', () => {
+  it('removes entries that another client wrote right after clearing a different namespace', async () => {
     const { server, proxy, cut, restore } = await startBehindProxy()
     const [a, b] = [await openImpatient([proxy]), openCache([server], PATIENT)]
     await b.namespace('other').clear()
@@ -57,7 +57,7 @@ describe.runIf(requireRedis())('a queued change', () => {
     expect(await eventually(() => a.get('key'))).toBeUndefined()
   })
 
-  it('removes a value that was loaded just after a clear, also behind a later entry with its tag', async () => {
+  it('removes values loaded right after a clear, but keeps a later entry with the same tag', async () => {
     const { server, proxy, cut, restore } = await startBehindProxy()
     const [a, b] = [await openImpatient([proxy]), openCache([server], PATIENT)]
     await b.clear()
@@ -75,7 +75,7 @@ describe.runIf(requireRedis())('a queued change', () => {
     ])
   })
 
-  it('deletes by prefix on a replica that was away, and that alone has the key', async () => {
+  it('applies deleteByPrefix to a reconnected replica that is the only one with the key', async () => {
     const [near, far] = [await startBehindProxy(), await startBehindProxy()]
     const a = await openImpatient([near.proxy, far.proxy], { operationTimeout: 2 })
     await a.setMany([
@@ -90,14 +90,14 @@ describe.runIf(requireRedis())('a queued change', () => {
     expect([await eventually(() => all.get('user:1')), await eventually(() => all.get('kept'))]).toEqual([undefined, 1])
   })
 
-  /** Pushes the deletions of keys out of the queue. Real calls would take many seconds to fill it. */
+  /** Pushes the key deletes out of the retry queue. Real calls would take many seconds to fill it. */
   function overflow(cache: ReturnType<typeof openCache>) {
     const [{ missedWrites }] = (storeOf(cache) as RedisStore).replicas.all
     for (let i = 0; i < MAX_MISSED_WRITES; i++)
       missedWrites.add({ id: `mtaio:{lost}${i}`, send: async () => undefined })
   }
 
-  it('that the queue has no room for is made up for in a Redis Cluster, and costs no other slot', async () => {
+  it('still takes effect in a Redis Cluster if the queue overflows, and other slots keep their entries', async () => {
     const { masters } = await startOneShardCluster()
     const a = await openImpatient(masters)
     const b = openCache(masters, PATIENT)
@@ -113,7 +113,7 @@ describe.runIf(requireRedis())('a queued change', () => {
     expect(await eventually(() => b.get('kept'))).toBe('old')
   })
 
-  it('that the queue has no room for is made up for while old clients are about', async () => {
+  it('still takes effect if the queue overflows while legacy clients share the server', async () => {
     const { server, proxy, cut, restore } = await startBehindProxy()
     await command(server, 'SET', presenceKeyOf('mtaio'), 'old client')
     const [a, b] = [await openImpatient([proxy]), openCache([server], PATIENT)]
@@ -127,26 +127,29 @@ describe.runIf(requireRedis())('a queued change', () => {
   })
 })
 
-describe.runIf(requireRedis())('a cache whose name begins with that of another', () => {
-  it.each(['shop:prod', 'shop:p'])('%s keeps its entries through all invalidations of the other', async (namespace) => {
-    const { server, proxy, cut, restore } = await startBehindProxy()
-    const shop = await openImpatient([proxy], { namespace: 'shop', operationTimeout: 2 })
-    const longer = openCache([server], { namespace, ...PATIENT })
-    await Promise.all([longer.set('k', 1, { tags: ['t'] }), longer.namespace('n').set('k', 2)])
-    const queued = async () => {
-      cut()
-      await expect(shop.with({ timeout: 0.05 }).deleteByPrefix('p')).rejects.toThrow()
-      restore()
-    }
-    const changes = [() => shop.deleteByPrefix('p'), () => shop.deleteByTag('t'), () => shop.clear(), queued]
-    for (const change of changes) {
-      await eventually(() => shop.set('page', 0, { tags: ['t'] }))
-      await change()
-      expect(await eventually(() => shop.get('page'))).toBeUndefined()
-      await shop.repair()
-      expect([await longer.get('k'), await longer.namespace('n').get('k')], `${change}`).toEqual([1, 2])
-    }
-  })
+describe.runIf(requireRedis())("a cache whose namespace starts with another cache's namespace", () => {
+  it.each(['shop:prod', 'shop:p'])(
+    '%s keeps its entries when the other cache calls deleteByPrefix, deleteByTag, or clear',
+    async (namespace) => {
+      const { server, proxy, cut, restore } = await startBehindProxy()
+      const shop = await openImpatient([proxy], { namespace: 'shop', operationTimeout: 2 })
+      const longer = openCache([server], { namespace, ...PATIENT })
+      await Promise.all([longer.set('k', 1, { tags: ['t'] }), longer.namespace('n').set('k', 2)])
+      const queued = async () => {
+        cut()
+        await expect(shop.with({ timeout: 0.05 }).deleteByPrefix('p')).rejects.toThrow()
+        restore()
+      }
+      const changes = [() => shop.deleteByPrefix('p'), () => shop.deleteByTag('t'), () => shop.clear(), queued]
+      for (const change of changes) {
+        await eventually(() => shop.set('page', 0, { tags: ['t'] }))
+        await change()
+        expect(await eventually(() => shop.get('page'))).toBeUndefined()
+        await shop.repair()
+        expect([await longer.get('k'), await longer.namespace('n').get('k')], `${change}`).toEqual([1, 2])
+      }
+    },
+  )
 })
 
 describe.runIf(requireRedis()).each<[string, () => Promise<{ readonly port: number }>]>([
@@ -163,7 +166,8 @@ describe.runIf(requireRedis()).each<[string, () => Promise<{ readonly port: numb
   async function open() {
     const server = await start()
     const clock = new ManualClock()
-    // The clock also runs by itself, because a jump can time out a connection, whose successor waits for a backoff.
+    // The clock also advances automatically, because a jump can time out a connection, and reconnecting waits for a
+    // backoff.
     const running = setInterval(() => clock.advance(10), 10)
     closeAfterTest(() => clearInterval(running))
     const cache = openCache([server], { clock, operationTimeout: '1d' })
@@ -179,7 +183,7 @@ describe.runIf(requireRedis()).each<[string, () => Promise<{ readonly port: numb
       const ttls = await Promise.all(keys.map((key) => command(server, 'PTTL', key)))
       return keys.filter((_, i) => ttls[i] === -1).map((key) => key.replace(/^.*tag/, 'tag'))
     }
-    /** Stores and ends an entry in each way, and returns the number of SCANs that follow. */
+    /** Stores an entry and then deletes, takes, or touches it, in turn. Returns the number of resulting SCANs. */
     const scansAfterEnds = async (tags: string[]) => {
       const before = await infoOf(server, 'cmdstat_scan')
       for (const end of Object.values(ends)) {
@@ -192,14 +196,14 @@ describe.runIf(requireRedis()).each<[string, () => Promise<{ readonly port: numb
     return { cache, clock, immortalKeys, scansAfterEnds }
   }
 
-  it('go without a walk, and clear() ends the markers of their namespace', async () => {
+  it("don't trigger a scan when removed if untagged, and clear() lets the namespace markers expire", async () => {
     const { cache, immortalKeys, scansAfterEnds } = await open()
     expect(await scansAfterEnds([])).toBe(0)
     await cache.clear()
     await eventually(async () => expect(await immortalKeys('*//spa*')).toEqual([]))
   })
 
-  it('take the markers of their tags with them, however they go', async () => {
+  it('leave no permanent tag markers after delete, take, touch, deleteByPrefix, or clear', async () => {
     const { cache, immortalKeys } = await open()
     await cache.setMany(['k', 'stays'].map((key) => [key, 1, { ttl, tags: ['t'] }] as const))
     await cache.delete('k')
@@ -213,7 +217,7 @@ describe.runIf(requireRedis()).each<[string, () => Promise<{ readonly port: numb
     expect(await cache.get('stays')).toBe(1)
   })
 
-  it('share a later walk if they have tags and keep going', async () => {
+  it('have their tag markers cleaned up by a deferred scan if they are removed repeatedly', async () => {
     const { cache, clock, immortalKeys, scansAfterEnds } = await open()
     await cache.set('k', 1, { ttl, tags: ['first'] })
     await cache.delete('k')
@@ -230,7 +234,7 @@ describe.runIf(requireRedis())('the markers of entries with a long TTL', () => {
     ['on a server', async () => [(await startBehindProxy()).server]],
     ['in a Redis Cluster', async () => (await startOneShardCluster()).masters],
   ])(
-    'go soon after a clear %s, unless a later entry needs them',
+    'expire soon after a clear %s, unless a later entry needs them',
     async (_, start) => {
       const [server] = await start()
       const cache = openCache([server!], PATIENT)

@@ -1,4 +1,4 @@
-/** Loads just after one of two replicas has lost the marker of a tag, and an invalidation with it. */
+/** Tests loads right after one of two replicas loses a tag's marker, and with it an invalidation. */
 import { describe, expect, it, vi } from 'vitest'
 import { openCacheWithFixedIds } from '#kit/clients/open-cache.js'
 import { FaultProxy } from '#kit/faults/fault-proxy.js'
@@ -10,7 +10,7 @@ const FIRST = '{user}first'
 const LATER = Array.from({ length: 8 }, (_, i) => `{user}${i}`)
 const TAGGED = { tags: ['t'] }
 
-/** Either server may be the one that loses the marker, and the one whose answers reach the loader last. */
+/** Either server can be the one that loses the marker, and either can be the slower one to respond. */
 const ROLES = [0, 1].flatMap((loser) => [0, 1].map((slower) => ({ loser, slower })))
 
 async function openPair({ loser, slower }: (typeof ROLES)[number]) {
@@ -30,20 +30,23 @@ async function openPair({ loser, slower }: (typeof ROLES)[number]) {
   return { writer, loader, invalidateAndLose }
 }
 
-describe.runIf(requireRedis()).each(ROLES)('server $loser has lost an invalidation, and $slower is slower', (roles) => {
-  it('a load that began before it does not stay', async () => {
-    const { writer, loader, invalidateAndLose } = await openPair(roles)
-    expect(await loader.getOrSet(FIRST, () => invalidateAndLose().then(() => 'old'), TAGGED)).toBe('old')
-    // The replica that has accepted the value drops it in the background.
-    await vi.waitFor(async () => expect(await writer.get(FIRST)).toBeUndefined(), { timeout: 30_000 })
-    expect(await writer.get('bystander')).toBe('kept')
-  })
+describe.runIf(requireRedis()).each(ROLES)(
+  'when replica $loser loses a tag invalidation and replica $slower responds last',
+  (roles) => {
+    it("a load that started before the invalidation doesn't stay cached", async () => {
+      const { writer, loader, invalidateAndLose } = await openPair(roles)
+      expect(await loader.getOrSet(FIRST, () => invalidateAndLose().then(() => 'old'), TAGGED)).toBe('old')
+      // The replica that has accepted the value drops it in the background.
+      await vi.waitFor(async () => expect(await writer.get(FIRST)).toBeUndefined(), { timeout: 30_000 })
+      expect(await writer.get('bystander')).toBe('kept')
+    })
 
-  it('the loads that a client begins after it are stored, except perhaps the first', async () => {
-    const { writer, loader, invalidateAndLose } = await openPair(roles)
-    await invalidateAndLose()
-    for (const key of [FIRST, ...LATER]) expect(await loader.getOrSet(key, () => 'new', TAGGED)).toBe('new')
-    for (const key of LATER) expect(await writer.with({ consistency: 'all' }).get(key)).toBe('new')
-    expect(await writer.get('bystander')).toBe('kept')
-  })
-})
+    it('loads that start after the invalidation are cached, except possibly the first', async () => {
+      const { writer, loader, invalidateAndLose } = await openPair(roles)
+      await invalidateAndLose()
+      for (const key of [FIRST, ...LATER]) expect(await loader.getOrSet(key, () => 'new', TAGGED)).toBe('new')
+      for (const key of LATER) expect(await writer.with({ consistency: 'all' }).get(key)).toBe('new')
+      expect(await writer.get('bystander')).toBe('kept')
+    })
+  },
+)

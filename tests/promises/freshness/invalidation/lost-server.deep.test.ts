@@ -1,4 +1,4 @@
-/** Invalidations while a server is away, and servers that come back with old data. */
+/** Tests invalidations while a server is unreachable, and servers that return with stale data. */
 import { describe, expect, it, vi } from 'vitest'
 import { openCache } from '#kit/clients/open-cache.js'
 import { FaultProxy } from '#kit/faults/fault-proxy.js'
@@ -9,7 +9,7 @@ import { MAX_MISSED_WRITES } from '../../../../packages/distributed/src/redis/pe
 
 const numbered = (prefix: string, count: number) => Array.from({ length: count }, (_, i) => `${prefix}${i}`)
 
-/** A client whose line to the only server can be cut, and one whose line holds. */
+/** Opens two clients of one server. Only the first one's connection can be cut. */
 async function openPair(options: Partial<DistributedCacheOptions> = {}) {
   const server = await startRedisServer()
   let proxy = await FaultProxy.open(server.port)
@@ -23,7 +23,7 @@ async function openPair(options: Partial<DistributedCacheOptions> = {}) {
   return { a, b: openCache([server], { operationTimeout: 60 }), errors, cut: () => proxy.close(), restore }
 }
 
-/** The first answer that is no error. */
+/** Retries the call until it succeeds. */
 const firstAnswer = <R>(call: () => Promise<R>) => vi.waitFor(call, { timeout: 60_000, interval: 1 })
 
 describe.runIf(requireRedis())('during an outage of the only server', () => {
@@ -31,7 +31,7 @@ describe.runIf(requireRedis())('during an outage of the only server', () => {
     ['a client that has been connected', true, {}],
     ['a client with a near cache that serves in outages', true, { nearCache: { serveStaleOnOutage: '1h' } }],
     ['a client that starts in it', false, {}],
-  ])('what %s deletes rejects, and is applied before it reads again', async (_, isStarted, options) => {
+  ])('deletes by %s reject, but are replayed before its next successful read', async (_, isStarted, options) => {
     const { a, b, cut, restore } = await openPair(options)
     const keys = ['deleted', 'tagged', 'expired', 'prefix:1', 'replaced', 'taken']
     await b.setMany([...keys, 'kept'].map((key) => [key, 'old', { tags: [key] }] as const))
@@ -70,34 +70,37 @@ describe.runIf(requireRedis())('during an outage of the only server', () => {
     expect(await firstAnswer(() => a.get('k'))).toBe('new')
   })
 
-  it('more deletions than the queue holds are reported, and none comes back', async () => {
+  it("overflowing the retry queue emits QUEUE_FULL, and the deleted entries don't reappear", async () => {
     const { a, b, cut, restore, errors } = await openPair()
     const keys = numbered('k', MAX_MISSED_WRITES + 100)
     await b.setMany(keys.slice(0, 100).map((key) => [key, 'old'] as const))
     await firstAnswer(() => a.start())
     await cut()
     await expect(a.deleteMany(keys)).rejects.toThrow()
-    // The caller leaves at its deadline, and the deletions that were still waiting are queued after that.
+    // The call rejects at its deadline, and the deletes that were still waiting join the retry queue after that.
     await firstAnswer(async () => expect(errors.map(({ code }) => code)).toEqual(['QUEUE_FULL']))
     await restore()
     expect(new Set((await firstAnswer(() => a.getMany(keys.slice(0, 100)))).values())).toEqual(new Set([undefined]))
   })
 
-  it.each(['requests', 'replies', 'all'] as const)('deleteMany counts all keys where a cut loses %s', async (lost) => {
-    const server = await startRedisServer()
-    const proxy = await FaultProxy.open(server.port)
-    proxy.delay = 2
-    const cache = openCache([proxy], { operationTimeout: 20 })
-    const keys = numbered('k', 20)
-    // The cut comes before the first round trip, between the two, and within the second.
-    for (const after of [0, 3, 5, 7]) {
-      await cache.setMany(keys.map((key) => [key, 1] as const))
-      const deleting = cache.deleteMany(keys)
-      setTimeout(() => proxy.forget(lost), after)
-      const reset = new Promise((resolve) => setTimeout(() => resolve(proxy.reset()), 100))
-      expect((await Promise.all([deleting, reset]))[0]).toBe(20)
-    }
-  })
+  it.each(['requests', 'replies', 'all'] as const)(
+    'deleteMany returns the correct count when the connection breaks (lost traffic: %s)',
+    async (lost) => {
+      const server = await startRedisServer()
+      const proxy = await FaultProxy.open(server.port)
+      proxy.delay = 2
+      const cache = openCache([proxy], { operationTimeout: 20 })
+      const keys = numbered('k', 20)
+      // The cut comes before the first round trip, between the two, and within the second.
+      for (const after of [0, 3, 5, 7]) {
+        await cache.setMany(keys.map((key) => [key, 1] as const))
+        const deleting = cache.deleteMany(keys)
+        setTimeout(() => proxy.forget(lost), after)
+        const reset = new Promise((resolve) => setTimeout(() => resolve(proxy.reset()), 100))
+        expect((await Promise.all([deleting, reset]))[0]).toBe(20)
+      }
+    },
+  )
 })
 
 describe.runIf(requireRedis())('a server that restarts from a snapshot', () => {
@@ -111,7 +114,7 @@ describe.runIf(requireRedis())('a server that restarts from a snapshot', () => {
   it.each([
     ['', []],
     [', also where INFO is forbidden', ['--rename-command', 'INFO', '']],
-  ])('is not believed where it has a replica%s', async (_, args) => {
+  ])("doesn't cause stale reads if another replica has newer data%s", async (_, args) => {
     const servers = [await startSaving(args), await startSaving(args)]
     const a = openCache(servers, { operationTimeout: 20 })
     a.on('error', () => undefined)
@@ -128,7 +131,7 @@ describe.runIf(requireRedis())('a server that restarts from a snapshot', () => {
     }
   })
 
-  it('keeps its data where it is the only one', async () => {
+  it("serves the restored entries if it's the only server", async () => {
     const server = await startSaving()
     const cache = openCache([server], { operationTimeout: 20 })
     await cache.set('k', 'saved', { tags: ['t'] })
@@ -138,13 +141,16 @@ describe.runIf(requireRedis())('a server that restarts from a snapshot', () => {
   })
 })
 
-it.runIf(requireRedis())('a deleteByPrefix that misses its quorum still reaches the servers that answer', async () => {
-  const [staying, lost] = [await startRedisServer(), await startRedisServer()]
-  const options = { quorum: 'strict', readQuorum: 1, writeQuorum: 2 } as const
-  const [a, b] = [openCache([staying, lost], options), openCache([staying, lost], options)]
-  await a.with({ timeout: 60 }).setMany({ 'prefix:1': 'old', kept: 'old' })
-  await lost.kill()
-  await expect(a.deleteByPrefix('prefix:')).rejects.toMatchObject({ code: 'QUORUM' })
-  await vi.waitFor(async () => expect(await b.get('prefix:1')).toBeUndefined(), { timeout: 30_000 })
-  expect(await firstAnswer(() => b.get('kept'))).toBe('old')
-})
+it.runIf(requireRedis())(
+  'a deleteByPrefix that misses its quorum still takes effect on the reachable server',
+  async () => {
+    const [staying, lost] = [await startRedisServer(), await startRedisServer()]
+    const options = { quorum: 'strict', readQuorum: 1, writeQuorum: 2 } as const
+    const [a, b] = [openCache([staying, lost], options), openCache([staying, lost], options)]
+    await a.with({ timeout: 60 }).setMany({ 'prefix:1': 'old', kept: 'old' })
+    await lost.kill()
+    await expect(a.deleteByPrefix('prefix:')).rejects.toMatchObject({ code: 'QUORUM' })
+    await vi.waitFor(async () => expect(await b.get('prefix:1')).toBeUndefined(), { timeout: 30_000 })
+    expect(await firstAnswer(() => b.get('kept'))).toBe('old')
+  },
+)

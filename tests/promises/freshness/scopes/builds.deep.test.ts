@@ -1,4 +1,4 @@
-/** What depends on the process and the build: new processes, both module formats, and bundles. Needs `npm run build`. */
+/** Tests scopes in new processes, in both module formats, and in bundles. Needs `npm run build`. */
 import { execFile } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
@@ -14,8 +14,10 @@ async function run(code: string): Promise<unknown> {
   return JSON.parse((await promisify(execFile)(process.execPath, args, { cwd: root })).stdout)
 }
 
-it.each(['[esm, cjs]', '[cjs, esm]'])('functions of one build work on caches of the other: %s', async (builds) => {
-  const result = await run(`
+it.each(['[esm, cjs]', '[cjs, esm]'])(
+  'verifyHits, aroundTransaction, and nested loads work across the ESM and CommonJS builds: %s',
+  async (builds) => {
+    const result = await run(`
     import { createRequire } from 'node:module'
     import * as esm from '@mtaio/core'
     const cjs = createRequire(process.cwd() + '/')('@mtaio/core')
@@ -35,10 +37,11 @@ it.each(['[esm, cjs]', '[cjs, esm]'])('functions of one build work on caches of 
     const stale = () => cache.getOrSet('user', () => Promise.reject(new Error('down')), { staleIfError: '1h' })
     await pages.getOrSet('page', () => turn().then(stale))
     console.log(JSON.stringify([found, inside, await cache.has('page'), await pages.has('page')]))`)
-  expect(result).toEqual([[['page', ['u']]], true, false, false])
-})
+    expect(result).toEqual([[['page', ['u']]], true, false, false])
+  },
+)
 
-it('a load that began before the first stale window of the process is not stored with a stale part', async () => {
+it("a parent entry isn't cached with a stale child on the process's first use of staleWhileRevalidate", async () => {
   const page = await run(`
     import { TTLCache } from '@mtaio/core'
     const cache = new TTLCache()
@@ -49,7 +52,7 @@ it('a load that began before the first stale window of the process is not stored
   expect([null, 'new']).toContain(page)
 })
 
-it('promises are tracked only while a load runs that needs it', async () => {
+it('promise hooks are enabled only during a load with inheritTags, and only before Node.js 24', async () => {
   const tracked = await run(`
     import { executionAsyncId } from 'node:async_hooks'
     import { TTLCache } from '@mtaio/core'
@@ -85,19 +88,22 @@ describe('in a bundle', () => {
       format: 'esm',
       conditions,
       write: false,
-      // The workspace's own maps the packages to their sources.
+      // The workspace's tsconfig would map the packages to their sources.
       tsconfigRaw: {},
       logLevel: 'silent',
     })
     return run(outputFiles[0]!.text)
   }
 
-  it('for browsers, inheritTags and aroundTransaction are refused', async () => {
+  it('for browsers, inheritTags and aroundTransaction fail with a CacheConfigError', async () => {
     const refusal = expect.stringMatching(/^CacheConfigError: .*AsyncLocalStorage/)
     expect(await outcomes([])).toEqual([refusal, refusal])
   })
 
-  it.runIf('getBuiltinModule' in process)('for Workers, both use the AsyncLocalStorage of nodejs_compat', async () => {
-    expect(await outcomes(['workerd'])).toEqual([['u'], 'committed'])
-  })
+  it.runIf('getBuiltinModule' in process)(
+    'for Cloudflare Workers, inheritTags and aroundTransaction work through nodejs_compat',
+    async () => {
+      expect(await outcomes(['workerd'])).toEqual([['u'], 'committed'])
+    },
+  )
 })

@@ -1,4 +1,7 @@
-/** With `inheritTags`, pages that are made of results of `withCache`, and the writers that change those results by key. */
+/**
+ * Tests `inheritTags` with parent entries built from `withCache` results, and the functions that change those results
+ * by key.
+ */
 import { aroundTransaction, type Cache } from '@mtaio/core'
 import { cacheEvict, cachePut, withCache } from '@mtaio/decorators'
 import { describe, expect, it, vi } from 'vitest'
@@ -6,7 +9,7 @@ import { errorsOf, gate, type Open, tagsOf, warningsOf } from './fixture.js'
 
 const range = (length: number): number[] => Array.from({ length }, (_, n) => n)
 
-/** The functions of one process over the users' names. */
+/** Creates one process's functions for reading and changing user names. */
 function usersIn(cache: Cache, names: Map<number, string>, options = {}) {
   const read = async (id: number) => names.get(id) ?? 'nobody'
   const find = withCache(cache, { namespace: 'user', ...options })(read)
@@ -35,8 +38,8 @@ export function testDecoratedParts(open: Open): void {
     return { cache, other, names, find, box, page, writers: usersIn(other, names, options).writers }
   }
 
-  describe.each(WRITERS)('%s of a part', (writer) => {
-    it('removes the pages that are made of it, whether they found it cached or not', async () => {
+  describe.each(WRITERS)('%s on a child entry', (writer) => {
+    it('removes its parent entries, whether they loaded the child or found it cached', async () => {
       const { cache, other, names, page, writers } = await site()
       await Promise.all([page(8), cache.getOrSet('unrelated', () => 1)])
       for (const [before, after] of [
@@ -51,7 +54,7 @@ export function testDecoratedParts(open: Open): void {
       expect([await other.has('page:8'), await other.has('unrelated')]).toEqual([!writer.endsWith('all'), true])
     })
 
-    it('in a transaction removes them at its end', async () => {
+    it('inside aroundTransaction removes the parent entry only when the transaction ends', async () => {
       const { other, page, writers } = await site()
       await page(7)
       await aroundTransaction(other, async () => {
@@ -61,7 +64,7 @@ export function testDecoratedParts(open: Open): void {
       expect(await other.has('page:7')).toBe(false)
     })
 
-    it('keeps a page that is being built from the old result from being stored', async () => {
+    it('prevents caching a parent entry that is still loading with the old child value', async () => {
       const { cache, find, writers } = await site()
       const held = gate()
       const page = cache.getOrSet('page', () => find(7).then((name) => held.wait().then(() => name)))
@@ -71,7 +74,7 @@ export function testDecoratedParts(open: Open): void {
       expect([await page, await cache.has('page')]).toEqual(['Ada', false])
     })
 
-    it('costs no invalidation of a tag without inheritTags', async () => {
+    it("doesn't call deleteByTag or remove the parent entry without inheritTags", async () => {
       const { cache } = await open()
       const deleteByTag = vi.spyOn(cache, 'deleteByTag')
       const { find, writers } = usersIn(cache, new Map())
@@ -81,21 +84,21 @@ export function testDecoratedParts(open: Open): void {
     })
   })
 
-  describe('a page of results of withCache', () => {
-    it('shows none of the internal tags', async () => {
+  describe('a parent entry built from withCache results', () => {
+    it("doesn't expose internal tags through getEntry", async () => {
       const { cache, page } = await site({ tags: (id: number) => [`user:${id}`] })
       await page(7)
       expect(await cache.getEntry('page:7')).toEqual({ value: '<[Ada]>', ttl: expect.any(Number), tags: ['user:7'] })
     })
 
-    it('follows a call that `when` keeps from the cache', async () => {
+    it('is removed by cacheEvict on a child even if `when` made that child bypass the cache', async () => {
       const { other, page, writers } = await site({ when: () => false })
       await page(7)
       await writers.cacheEvict!(7)
       expect(await other.has('page:7')).toBe(false)
     })
 
-    it('is removed only after the old part, so that it cannot be rebuilt from that', async () => {
+    it("can't be rebuilt from a stale child while that child is being invalidated", async () => {
       const { cache, names, find, page } = await site()
       await page(7)
       names.set(7, 'Grace')
@@ -110,7 +113,7 @@ export function testDecoratedParts(open: Open): void {
       expect(await page(7)).toBe('<[Grace]>')
     })
 
-    it('stays if the refresh of a part fails', async () => {
+    it('stays cached if refreshing a child fails', async () => {
       const { cache, names, find, page } = await site()
       await page(7)
       vi.spyOn(names, 'get').mockImplementation(() => JSON.parse('{'))
@@ -118,13 +121,13 @@ export function testDecoratedParts(open: Open): void {
       expect(await cache.has('page:7')).toBe(true)
     })
 
-    it('is returned and not stored if its loader changes a result that it reads', async () => {
+    it('is returned but not cached if its loader invalidates a child that it reads', async () => {
       const { cache, find } = await site()
       const page = await cache.getOrSet('page', () => find.invalidate(7).then(() => find(7)))
       expect([page, await cache.has('page')]).toEqual(['Ada', false])
     })
 
-    it('is not replaced by cachePut, which cannot learn of its new parts', async () => {
+    it("is deleted instead of replaced by cachePut, which can't know the new value's children", async () => {
       const { cache, box } = await site()
       await box(7)
       await cachePut(cache, { namespace: 'box', key: (id: number) => id })(async (_id: number) => 'new')(7)
@@ -134,18 +137,21 @@ export function testDecoratedParts(open: Open): void {
     it.each([
       [1100, 'no tag', {}],
       [600, 'a tag', { tags: (id: number) => [`${id}`] }],
-    ])('is stored with %i parts that have %s each, and goes with any of them', async (count, _name, options) => {
-      const { cache, other, find, writers } = await site(options)
-      const errors = errorsOf(cache)
-      const list = () => cache.getOrSet('list', () => Promise.all(range(count).map((id) => find(id))))
-      for (const writer of ['invalidate', 'cacheEvict with all']) {
-        await cache.getOrSet('page', list)
-        expect([await other.has('page'), errors]).toEqual([true, []])
-        await writers[writer]!(count - 1)
-        expect([await other.has('page'), await other.has('list')]).toEqual([false, false])
-        await cache.deleteMany(['page', 'list'])
-      }
-    })
+    ])(
+      'is cached with %i children that have %s each, and is removed when a child is invalidated',
+      async (count, _name, options) => {
+        const { cache, other, find, writers } = await site(options)
+        const errors = errorsOf(cache)
+        const list = () => cache.getOrSet('list', () => Promise.all(range(count).map((id) => find(id))))
+        for (const writer of ['invalidate', 'cacheEvict with all']) {
+          await cache.getOrSet('page', list)
+          expect([await other.has('page'), errors]).toEqual([true, []])
+          await writers[writer]!(count - 1)
+          expect([await other.has('page'), await other.has('list')]).toEqual([false, false])
+          await cache.deleteMany(['page', 'list'])
+        }
+      },
+    )
 
     it('is stored with 1,000 inherited tags, which leave no room for internal ones', async () => {
       warningsOf(/no room/)

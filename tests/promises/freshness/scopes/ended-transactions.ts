@@ -14,7 +14,7 @@ const writes: Record<string, (cache: Cache) => Promise<unknown>> = {
   'a transaction of the cache': (cache) => cache.transaction((txn) => txn.set('k', 'uncommitted')),
 }
 
-/** Runs a transaction that leaves `late` running. Returns a function that lets `late` go on, and returns its result. */
+/** Runs a transaction that leaves `late` pending. Returns a function that resumes `late` and returns its result. */
 export async function outlived<R>(cache: Cache, outcome: 'commit' | 'rollback', late: () => Promise<R>) {
   const held = gate()
   let branch!: Promise<R>
@@ -29,8 +29,8 @@ export async function outlived<R>(cache: Cache, outcome: 'commit' | 'rollback', 
 }
 
 export function testEndedTransactions(open: Open): void {
-  describe('after a rollback, in a branch of the transaction', () => {
-    it('cachePut stores no row', async () => {
+  describe('in async work that continues after aroundTransaction rolls back', () => {
+    it("cachePut doesn't cache uncommitted rows", async () => {
       const { cache } = await open()
       const ids = [0, 1, 2, 3, 4, 5, 6, 7]
       const held = gate()
@@ -52,14 +52,14 @@ export function testEndedTransactions(open: Open): void {
       expect(new Set(await Promise.all(ids.map(find)))).toEqual(new Set(['committed']))
     })
 
-    it.each(Object.keys(writes))('%s is a deletion', async (name) => {
+    it.each(Object.keys(writes))('%s deletes the key instead of caching the uncommitted value', async (name) => {
       const { cache } = await open()
       await cache.set('k', 'old')
       await (await outlived(cache, 'rollback', () => writes[name]!(cache)))()
       expect(await cache.get('k')).toBeUndefined()
     })
 
-    it('a load stores nothing, and invalidations act at once', async () => {
+    it("loaded values aren't cached, and invalidations apply immediately", async () => {
       const { cache, other } = await open()
       await cache.setMany([
         ['a', 1],
@@ -73,13 +73,13 @@ export function testEndedTransactions(open: Open): void {
       expect(await Promise.all(['k', 'a', 'b'].map((key) => other.has(key)))).toEqual([false, false, false])
     })
 
-    it('a namespace that the transaction did not concern stores values', async () => {
+    it("a set outside the transaction's namespace stores its value", async () => {
       const { cache } = await open()
       await (await outlived(cache.namespace('rows'), 'rollback', () => cache.set('k', 1)))()
       expect(await cache.get('k')).toBe(1)
     })
 
-    it('a write from a nested transaction that had succeeded is a deletion, too', async () => {
+    it("a set from a nested transaction isn't cached, even though that transaction succeeded", async () => {
       const { cache } = await open()
       let goOn!: () => Promise<void>
       const outer = aroundTransaction(cache, async () => {
@@ -91,7 +91,7 @@ export function testEndedTransactions(open: Open): void {
       expect(await cache.has('k')).toBe(false)
     })
 
-    it('a deletion waits for an outer transaction that is still open', async () => {
+    it('a set deletes the key only when the enclosing transaction ends', async () => {
       const { cache } = await open()
       await cache.set('k', 'old')
       await aroundTransaction(cache, async () => {
@@ -110,7 +110,7 @@ export function testEndedTransactions(open: Open): void {
   })
 
   it.each(['after', 'before'])(
-    'a worker may start each of 20,000 transactions within the last, %s that ends',
+    'a chain of 20,000 transactions completes when each starts the next %s it ends',
     async (when) => {
       const { cache } = await open()
       const jobs = cache.namespace('jobs')

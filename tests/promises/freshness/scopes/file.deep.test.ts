@@ -16,6 +16,6 @@ afterAll(async () => {
   rmSync(folder, { recursive: true })
 })
 
-describe.each([false, true])('in a file, nearCache: %s', (nearCache) => {
+describe.each([false, true])('in SQLite, nearCache: %s', (nearCache) => {
   testSharedCache((options) => new SqliteCache({ ...options, nearCache, path }))
 })

@@ -1,4 +1,4 @@
-/** What the cases of this folder need of a kind of cache, and the helpers that they share. */
+/** The interface that each kind of cache implements for this folder's tests, and their shared helpers. */
 import type { Cache, CacheError, LoadingOptions, LoadMany } from '@mtaio/core'
 import { onTestFinished, vi } from 'vitest'
 
@@ -12,9 +12,9 @@ export interface Clients {
   readonly cache: Cache
   /** Another process on the same entries; in memory, the cache itself. */
   readonly other: Cache
-  /** Waits for something that takes timers of the cache. */
+  /** Waits for a promise that depends on the cache's timers. */
   finish<R>(waiting: Promise<R>): Promise<R>
-  /** Lets so many milliseconds pass. */
+  /** Lets `ms` milliseconds pass. */
   pass(ms: number): Promise<void>
 }
 
@@ -58,7 +58,7 @@ export function warningsOf(pattern: RegExp): string[] {
   return warnings
 }
 
-/** A query as ORMs build them: it begins when it is awaited. */
+/** Imitates an ORM query, which only starts when it's awaited. */
 export function lazy<R>(query: () => Promise<R>): Promise<R> {
   // biome-ignore lint/suspicious/noThenProperty: that is what a query builder is
   return { then: (resolve: never, reject: never) => query().then(resolve, reject) } as Promise<R>

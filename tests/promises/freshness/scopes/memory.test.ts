@@ -43,7 +43,7 @@ describe.each([{}, { codec: 'msgpack' as const }])('in memory, with %o', (codec)
 })
 
 describe('TTLCache', () => {
-  it('stores values again in the scope of a transaction that failed a minute ago', async () => {
+  it("caches writes from a rolled-back transaction's leftover async work only after one minute", async () => {
     const clock = new ManualClock()
     const cache = new TTLCache({ clock })
     const [early, late] = await Promise.all(
@@ -56,7 +56,7 @@ describe('TTLCache', () => {
     expect([await cache.has('early'), await cache.has('late')]).toEqual([false, true])
   })
 
-  it('lets 10,000 checks wait with a share of 1, begins 100 per second, and warns of the next hit', async () => {
+  it('verifyHits with share: 1 queues 10,000 checks, runs 100 per second, and warns on overflow', async () => {
     const clock = new ManualClock()
     const cache = new TTLCache({ clock, maxSize: 20_000 })
     const warnings = warningsOf(/verifyHits/)
@@ -70,7 +70,7 @@ describe('TTLCache', () => {
     expect([loads, warnings]).toEqual([200, [expect.stringContaining("the hit on '10100'")]])
   })
 
-  it('warns once of a load that has waited for five seconds inside a transaction', async () => {
+  it('warns once about a possible deadlock when a load inside aroundTransaction takes five seconds', async () => {
     const clock = new ManualClock()
     const cache = new TTLCache({ clock })
     const warnings = warningsOf(/deadlock/)
@@ -86,13 +86,13 @@ describe('TTLCache', () => {
     await Promise.all(loads)
   })
 
-  it('stores more than 1,000 tags that a call names itself', async () => {
+  it('stores more than 1,000 tags with inheritTags if the call passes them explicitly', async () => {
     const cache = new TTLCache({ inheritTags: true })
     await cache.getOrSet('k', () => 1, { tags: Array.from({ length: 1500 }, (_, n) => `${n}`) })
     expect(await tagsOf(cache, 'k')).toHaveLength(1500)
   })
 
-  it('removes the old value if a forced load or a refresh returns one that cannot be weighed', async () => {
+  it('removes the old value if a forced load or background refresh returns one with an invalid weight', async () => {
     const cache = new TTLCache<string>({ maxWeight: 100, weigher: (value) => (value === 'old' ? 1 : -1) })
     errorsOf(cache)
     await cache.setMany({ forced: 'old', sync: 'old', stale: 'old' })
@@ -112,7 +112,7 @@ describe('TTLCache', () => {
     expect(await cache.get('k')).toBe('old, true')
   })
 
-  it('keeps a stale value through any number of expireByTag, and not through a deleteByTag', async () => {
+  it('serves a value with staleIfError after repeated expireByTag calls, but not after deleteByTag', async () => {
     const cache = new TTLCache<string>({ loading: { staleIfError: '1h', tags: ['t'] } })
     const fails = () => Promise.reject(new Error('down'))
     await cache.getOrSet('k', () => 'old')
@@ -122,7 +122,7 @@ describe('TTLCache', () => {
     await expect(cache.getOrSet('k', fails)).rejects.toThrow('down')
   })
 
-  it('does not store a slow load over a write that has expired since', async () => {
+  it("doesn't cache a slow load if the key was set meanwhile, even if that value has expired", async () => {
     const clock = new ManualClock()
     const cache = new TTLCache<string>({ clock })
     await cache.getOrSet('k', () => cache.set('k', 'new', '5s').then(() => clock.advance(33_000) ?? 'old'))
@@ -131,7 +131,7 @@ describe('TTLCache', () => {
 })
 
 describe('the sync API', () => {
-  it('inherits tags, and passes them to an asynchronous load', async () => {
+  it("inherits child entries' tags, and passes them on to an asynchronous parent load", async () => {
     const cache = new TTLCache({ inheritTags: true })
     const { sync } = cache
     sync.set('a', 1, { tags: ['a'] })
@@ -141,7 +141,7 @@ describe('the sync API', () => {
     expect(await tagsOf(cache, 'page')).toEqual(['a', 'b'])
   })
 
-  it('ends a synchronous transaction before aroundTransaction returns', () => {
+  it("applies a synchronous transaction's invalidations before aroundTransaction returns or throws", () => {
     const { sync } = new TTLCache<string>()
     sync.setMany({ a: 'old', b: 'old' })
     const seen = aroundTransaction(sync, () => {
@@ -154,7 +154,7 @@ describe('the sync API', () => {
     expect(sync.has('b')).toBe(false)
   })
 
-  it("has its hits verified, later and in the caller's AsyncLocalStorage, and mismatches are a metric", async () => {
+  it("runs verifyHits checks in the caller's async context, and counts mismatches in a metric", async () => {
     const clock = new ManualClock()
     const cache = new TTLCache<string | undefined>({ clock })
     const registry = new Registry()
@@ -170,7 +170,7 @@ describe('the sync API', () => {
   })
 })
 
-it('bad arguments are refused', async () => {
+it('inheritTags, verifyHits, and aroundTransaction reject invalid arguments', async () => {
   const cache = new TTLCache()
   expect(() => new TTLCache({ inheritTags: 'yes' })).toThrow(CacheConfigError)
   for (const share of [-1, 2, 'half']) expect(() => verifyHits(cache, { share })).toThrow(/share must be from 0 to 1/)

@@ -1,4 +1,4 @@
-/** Namespaces of originals, sessions and rate limits within `aroundTransaction`. */
+/** Tests `originals` namespaces, sessions, and rate limits inside `aroundTransaction`. */
 import { promisify } from 'node:util'
 import { aroundTransaction } from '@mtaio/core'
 import { SessionStore } from '@mtaio/core/express-session'
@@ -18,7 +18,7 @@ export function testOriginals(open: Open): void {
       return { cache, inTransaction }
     }
 
-    it('originals and the namespaces within them change at once, and their neighbours do not', async () => {
+    it('writes apply immediately in an originals namespace and its nested namespaces, but not elsewhere', async () => {
       const { cache, inTransaction } = await openWithTransaction()
       const auth = cache.namespace('auth', { originals: true })
       const parts = [auth, auth.namespace('a').namespace('b'), cache.namespace('authors'), cache]
@@ -36,7 +36,7 @@ export function testOriginals(open: Open): void {
       }
     })
 
-    it('sessions are created, changed and destroyed at once', async () => {
+    it('sessions are created, updated, and destroyed immediately', async () => {
       const { cache, inTransaction } = await openWithTransaction()
       const store = new SessionStore(cache)
       const get = promisify(store.get.bind(store))
@@ -51,7 +51,7 @@ export function testOriginals(open: Open): void {
       expect([await get('created'), await get('changed')]).toMatchObject([{ user: 'Grace' }, { user: 'Ada', cart: 1 }])
     })
 
-    it('a rate limit is reset at once, and a blocked client stays blocked', async () => {
+    it('a rate limit is reset immediately, and a blocked client stays blocked', async () => {
       const { cache, inTransaction } = await openWithTransaction()
       const [limits, throttler] = [new RateLimitStore(cache), new NestThrottlerStorage(cache)]
       const request = () => throttler.increment('client', 60_000, 1, 600_000, 'default')

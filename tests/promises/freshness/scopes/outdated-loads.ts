@@ -1,4 +1,4 @@
-/** Loads that hang, that cannot be stored, or that another process has outdated. */
+/** Tests loads that hang, can't be stored, or are invalidated by another process. */
 import type { Cache, LoadContext } from '@mtaio/core'
 import { describe, expect, it, vi } from 'vitest'
 import { errorsOf, gate, type Open, until } from './fixture.js'
@@ -24,7 +24,7 @@ export function testOutdatedLoads(open: Open): void {
   })
 
   describe('a forced load', () => {
-    it('wins over an earlier load that ends first', async () => {
+    it('overwrites the value of an earlier load that finishes first', async () => {
       const { cache, other } = await open()
       const [early, forced] = [gate(), gate()]
       const first = cache.getOrSet('k', () => early.wait().then(() => 'old'))
@@ -38,7 +38,7 @@ export function testOutdatedLoads(open: Open): void {
       expect((await other.getEntry('k'))?.value).toBe('new')
     })
 
-    it('is stored although a transaction gives the old value a new lifetime', async () => {
+    it('is cached even if a transaction touches the old value meanwhile', async () => {
       const { cache, other } = await open()
       const forced = gate()
       await cache.set('k', 'old')
@@ -57,7 +57,7 @@ export function testOutdatedLoads(open: Open): void {
       'its key expires': (cache) => cache.expire('k'),
     }
     it.each(Object.keys(invalidations))(
-      'that is refused leaves no old value, not even a stale one: %s',
+      "leaves no old value, even for staleIfError, if it's invalidated in flight: %s",
       async (name) => {
         const { cache, other } = await open()
         for (const client of [cache, other]) {
@@ -72,7 +72,7 @@ export function testOutdatedLoads(open: Open): void {
       },
     )
 
-    it('that is refused leaves a value that was set meanwhile', async () => {
+    it("doesn't overwrite or delete a value that was set while it was in flight", async () => {
       const { cache, other } = await open()
       await cache.set('k', 'old')
       await cache.getOrSet('k', () => other.set('k', 'set').then(() => 'loaded'), { force: true })
@@ -80,7 +80,7 @@ export function testOutdatedLoads(open: Open): void {
     })
   })
 
-  describe('a caller that comes after the invalidation of a tag that the load names late', () => {
+  describe('a getOrSet after deleteByTag, when an earlier load sets its tags with setTags', () => {
     const outcomes: [string, (context: LoadContext<unknown>) => unknown][] = [
       ['value', () => 'old'],
       ['absence', () => undefined],
@@ -105,17 +105,20 @@ export function testOutdatedLoads(open: Open): void {
       return { first: await first, second: await second, isShared: other !== cache }
     }
 
-    it.each(outcomes)('does not get its %s', async (_what, outcome) => {
+    it.each(outcomes)("doesn't reuse that load's %s if the tag matches", async (_what, outcome) => {
       expect((await race('user', outcome)).second).toBe('new')
     })
 
-    it.each(outcomes)('but shares its %s if another process has invalidated another tag', async (_what, outcome) => {
-      const { first, second, isShared } = await race('unrelated', outcome)
-      // Within one process, a load that stores nothing counts as having any tag.
-      expect(isShared ? [first] : [first, 'new']).toContain(second)
-    })
+    it.each(outcomes)(
+      "reuses that load's %s if another process invalidated an unrelated tag",
+      async (_what, outcome) => {
+        const { first, second, isShared } = await race('unrelated', outcome)
+        // Within one process, a load that stores nothing counts as having any tag.
+        expect(isShared ? [first] : [first, 'new']).toContain(second)
+      },
+    )
 
-    it('does not get an error that errorTtl remembers', async () => {
+    it("doesn't get the error cached by errorTtl if the tag matches", async () => {
       const { cache, other } = await open()
       errorsOf(cache)
       const fails = vi.fn(({ setTags }: LoadContext<string>): string => {

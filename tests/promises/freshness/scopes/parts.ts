@@ -1,4 +1,4 @@
-/** Loads inside loads: stale parts, and `inheritTags`. */
+/** Tests nested loads: stale child entries, and `inheritTags`. */
 import type { Cache, LoadContext } from '@mtaio/core'
 import { cachePut, withCache } from '@mtaio/decorators'
 import { describe, expect, it } from 'vitest'
@@ -7,15 +7,15 @@ import { errorsOf, gate, lazy, type Open, tagsOf, turn, until, warningsOf } from
 const names = (prefix: string, count: number): string[] => Array.from({ length: count }, (_, n) => `${prefix}${n}`)
 
 export function testParts(open: Open): void {
-  describe('a page inherits the tags', () => {
-    it.each(['has', 'ttl'] as const)('of an entry that it asks about with %s', async (read) => {
+  describe('with inheritTags, a parent entry', () => {
+    it.each(['has', 'ttl'] as const)('inherits the tags of an entry that its loader checks with %s', async (read) => {
       const { cache, other } = await open({ inheritTags: true })
       await other.set('banned', true, { tags: ['u'] })
       await cache.getOrSet('page', () => cache[read]('banned'))
       expect(await tagsOf(other, 'page')).toEqual(['u'])
     })
 
-    it('of a part that is invalidated while its schema checks it', async () => {
+    it("isn't cached if a child's tag is invalidated during that child's schema validation", async () => {
       const { cache, other } = await open({ inheritTags: true })
       await cache.set('user', 'old', { tags: ['u'] })
       const held = gate()
@@ -28,13 +28,16 @@ export function testParts(open: Open): void {
       expect([await page, await cache.has('page')]).toEqual(['old', false])
     })
 
-    it.each([() => false, async () => false])('of a call that `when` keeps from the cache', async (when) => {
-      const { cache } = await open({ inheritTags: true })
-      const tags = (user?: { id: number }) => [`user:${user!.id}`]
-      const greet = withCache(cache, { namespace: 'greet', when, tags })(async (_user?: { id: number }) => 'hello')
-      await cache.getOrSet('page', async () => [await greet({ id: 7 }), await greet()])
-      expect(await tagsOf(cache, 'page')).toEqual(['user:7'])
-    })
+    it.each([() => false, async () => false])(
+      'inherits the tags of a withCache call that bypasses the cache because of `when`',
+      async (when) => {
+        const { cache } = await open({ inheritTags: true })
+        const tags = (user?: { id: number }) => [`user:${user!.id}`]
+        const greet = withCache(cache, { namespace: 'greet', when, tags })(async (_user?: { id: number }) => 'hello')
+        await cache.getOrSet('page', async () => [await greet({ id: 7 }), await greet()])
+        expect(await tagsOf(cache, 'page')).toEqual(['user:7'])
+      },
+    )
   })
 
   describe('cachePut with inheritTags', () => {
@@ -49,17 +52,20 @@ export function testParts(open: Open): void {
       return { cache, rows, user, post, savePost }
     }
 
-    it.each([false, true])('leaves no page without the tags of its parts; it was cached: %s', async (wasCached) => {
-      const { cache, rows, post, savePost } = await blog()
-      if (wasCached) await post(1)
-      rows.author = 'bob'
-      await savePost(1)
-      rows.names.bob = 'Robert'
-      await cache.deleteByTag('bob')
-      expect(await post(1)).toBe('by Robert')
-    })
+    it.each([false, true])(
+      "leaves no stale parent entry when a new child's tag is invalidated (previously cached: %s)",
+      async (wasCached) => {
+        const { cache, rows, post, savePost } = await blog()
+        if (wasCached) await post(1)
+        rows.author = 'bob'
+        await savePost(1)
+        rows.names.bob = 'Robert'
+        await cache.deleteByTag('bob')
+        expect(await post(1)).toBe('by Robert')
+      },
+    )
 
-    it('replaces a result without parts, and one whose tags it names', async () => {
+    it("stores the result if it's given explicit tags or the entry has no children", async () => {
       const { cache, user, post, savePost } = await blog({ tags: () => ['named'] })
       await post(1)
       await savePost(1)
@@ -69,7 +75,7 @@ export function testParts(open: Open): void {
     })
   })
 
-  describe.each([false, true])('a page that is built from a stale part, inheritTags: %s', (inheritTags) => {
+  describe.each([false, true])('a parent entry built from a stale child entry, inheritTags: %s', (inheritTags) => {
     const site = async (stale: object) => {
       const clients = await open({ inheritTags })
       const { cache } = clients
@@ -87,14 +93,14 @@ export function testParts(open: Open): void {
       return { ...clients, database, page }
     }
 
-    it('is new after one refresh', async () => {
+    it('is up to date after one background refresh', async () => {
       const { cache, page } = await site({ staleWhileRevalidate: '1h' })
       expect(await page()).toBe('<Ada>')
       await until(async () => expect(await cache.has('page')).toBe(true))
       expect([await page(), cache.getStats().loads]).toEqual(['<Grace>', 4])
     })
 
-    it('is returned but not stored while the source is down, and the old page stays', async () => {
+    it('is returned but not cached while the source is down, and the old parent remains for staleIfError', async () => {
       const { cache, database, page } = await site({ staleIfError: '1h' })
       database.isDown = true
       expect([await page(), await cache.has('page')]).toEqual(['<Ada>', false])
@@ -104,7 +110,7 @@ export function testParts(open: Open): void {
       expect(await page()).toBe('<Grace>')
     })
 
-    it('keeps every load around it from being stored, also one that has joined it', async () => {
+    it('prevents all its ancestors from being cached, including one that joined its load', async () => {
       const { cache, database } = await site({ staleWhileRevalidate: '1h' })
       database.isDown = true
       const held = gate()
@@ -120,7 +126,7 @@ export function testParts(open: Open): void {
       expect([...stored.values()]).toEqual([undefined, undefined, undefined, 1])
     })
 
-    it('is never stored from a near copy that another process has just invalidated', async () => {
+    it('is never built from a near cache entry that another process has just invalidated', async () => {
       const { cache, other } = await open({ inheritTags })
       for (let version = 0; version < 20; version++) {
         const user = () => cache.getOrSet('user', () => version, { tags: ['u'] })
@@ -132,8 +138,8 @@ export function testParts(open: Open): void {
     })
   })
 
-  describe('tags of a load', () => {
-    it('are those of the call, of each setTags, and of its entry in a batch', async () => {
+  describe('the tags of a loaded entry', () => {
+    it("combine the tags option, every setTags call, and the entry's own tags in getOrSetMany", async () => {
       const { cache } = await open()
       await cache.getOrSet('k', ({ setTags }) => setTags(['b']) ?? setTags(['c', 'a']) ?? 1, { tags: ['a'] })
       await cache.getOrSetMany(['m'], () => [['m', 1, { tags: ['own'] }]], { tags: ['a'] })
@@ -141,14 +147,14 @@ export function testParts(open: Open): void {
       expect(await tagsOf(cache, 'm')).toEqual(['a', 'own'])
     })
 
-    it('are not inherited without the option', async () => {
+    it("don't include a child entry's tags without inheritTags", async () => {
       const { cache } = await open()
       await cache.getOrSet('page', () => cache.getOrSet('user', () => 1, { tags: ['u'] }))
       expect(await tagsOf(cache, 'page')).toEqual([])
     })
   })
 
-  describe('with inheritTags a load carries the tags of', () => {
+  describe('with inheritTags, a load', () => {
     const user = { tags: ['u'] }
     const calls: Record<string, (cache: Cache) => Promise<unknown>> = {
       get: (cache) => cache.get('stored'),
@@ -172,7 +178,7 @@ export function testParts(open: Open): void {
       withCache: (cache) => withCache(cache, { namespace: 'f', tags: () => ['u'] })(async () => 1)(),
     }
 
-    it.each(Object.keys(calls))('%s', async (name) => {
+    it.each(Object.keys(calls))('inherits tags from a nested cache call: %s', async (name) => {
       const { cache, other } = await open({ inheritTags: true })
       await cache.set('stored', 1, user)
       await cache.get('stored')
@@ -183,7 +189,7 @@ export function testParts(open: Open): void {
       expect(await cache.has('page')).toBe(false)
     })
 
-    it('a load that it has joined, and of no call beside it', async () => {
+    it('inherits the tags of an in-flight load that it joins, but not of unrelated concurrent loads', async () => {
       const { cache } = await open({ inheritTags: true })
       const held = gate()
       const load = ({ setTags }: LoadContext<number>) => held.wait().then(() => setTags(['u']) ?? 1)
@@ -196,7 +202,7 @@ export function testParts(open: Open): void {
       expect([await first, await page, await tagsOf(cache, 'page')]).toEqual([1, 1, ['u']])
     })
 
-    it('the calls in loadMany, for each of its keys', async () => {
+    it('in getOrSetMany passes inherited tags to every key in the batch', async () => {
       const { cache } = await open({ inheritTags: true })
       await cache.getOrSetMany(['a', 'b'], async (keys) => {
         const team = await cache.getOrSet('team', () => 1, { tags: ['team'] })
@@ -206,7 +212,7 @@ export function testParts(open: Open): void {
       expect(await tagsOf(cache, 'b')).toEqual(['b', 'team'])
     })
 
-    it('any handle of its namespace', async () => {
+    it('inherits tags through any handle of its own namespace, but not from the root namespace', async () => {
       const { cache } = await open({ inheritTags: true })
       const shop = () => cache.namespace('a').namespace('b')
       await shop().getOrSet('page', () => shop().getOrSet('user', () => 1, user))
@@ -214,7 +220,7 @@ export function testParts(open: Open): void {
       expect([await tagsOf(shop(), 'page'), await tagsOf(shop(), 'foreign')]).toEqual([['u'], []])
     })
 
-    it('no other namespace, and warns once for each pair of namespaces', async () => {
+    it("warns once per pair of namespaces that it can't inherit tags from another namespace", async () => {
       const { cache } = await open({ inheritTags: true })
       const warnings = warningsOf(/cannot inherit/)
       const part = (name: string) => cache.namespace(name).getOrSet('k', () => 1, user)
@@ -227,14 +233,14 @@ export function testParts(open: Open): void {
       ])
     })
 
-    it('no entry that it writes without having read it', async () => {
+    it("doesn't inherit the tags of entries that it writes without reading", async () => {
       const { cache } = await open({ inheritTags: true })
       const rows = names('row', 1001).map((key) => [key, 1, { tags: [key] }] as const)
       await cache.getOrSet('list', () => cache.get('other').then(() => cache.setMany(rows).then(() => 1)))
       expect(await tagsOf(cache, 'list')).toEqual([])
     })
 
-    it('no background refresh, and no call that ends after it', async () => {
+    it("doesn't inherit tags from a background refresh, or from a call that finishes after it", async () => {
       const { cache } = await open({ inheritTags: true })
       await cache.set('due', 1, { ttl: '1m', tags: ['old'] })
       const held = gate()
@@ -251,7 +257,7 @@ export function testParts(open: Open): void {
       expect(await tagsOf(cache, 'page')).toEqual(['old'])
     })
 
-    it('a part that is invalidated before the load ends, and so is not stored', async () => {
+    it("isn't cached if a child's tag is invalidated before it finishes", async () => {
       const { cache, other } = await open({ inheritTags: true })
       await cache.getOrSet('page', async () => {
         await cache.getOrSet('user', () => 1, user)
@@ -261,7 +267,7 @@ export function testParts(open: Open): void {
       expect(await cache.has('page')).toBe(false)
     })
 
-    it('up to 1,000 tags; with more the value is returned, not stored, and reported', async () => {
+    it('that inherits more than 1,000 tags returns its value uncached and emits an error', async () => {
       const { cache } = await open({ inheritTags: true })
       const errors = errorsOf(cache)
       const part = (name: string, count: number) => cache.getOrSet(name, () => 1, { tags: names(name, count) })

@@ -1,5 +1,8 @@
 // @vitest-environment-options { "needsSqlite": true }
-/** With `inheritTags`, one client has to queue its changes of parts, while the other one goes on building pages. */
+/**
+ * With `inheritTags`, one client's invalidations of child entries wait in the retry queue, while another client keeps
+ * building parent entries.
+ */
 import type { Cache } from '@mtaio/core'
 import { cacheEvict, withCache } from '@mtaio/decorators'
 import { DistributedCache } from '@mtaio/distributed'
@@ -25,7 +28,7 @@ function siteOn(cache: Cache, count: number) {
   return { source, visit }
 }
 
-describe.runIf(requireRedis())('on Redis', () => {
+describe.runIf(requireRedis())('inheritTags with the retry queue on Redis', () => {
   const CUT = { what: 'cut' } as const
   const COUNT = 300
   let servers: RedisServer[]
@@ -47,7 +50,7 @@ describe.runIf(requireRedis())('on Redis', () => {
     onTestFinished(() => proxy.close())
     proxy.begin({ what: 'latency', direction: 'both', ms: 5 })
     const options = { namespace, inheritTags: true, ...more }
-    // The IDs make both clients place keys alike.
+    // The IDs make both clients assign keys to the same servers.
     const routes = nodes.map(({ port }, at) => ({
       host: '127.0.0.1',
       port: at === 0 ? proxy.port : port,
@@ -64,23 +67,26 @@ describe.runIf(requireRedis())('on Redis', () => {
 
   const isQueueEmpty = (cache: DistributedCache) => cache.getStats().nodes.every(({ hints }) => hints === 0)
 
-  it.each(Object.keys(WRITERS))('no page stays old if visitors come while the removal of %s arrives', async (name) => {
-    const { proxy, writer, source, visit } = await open(`during ${name}`, servers.slice(0, 1))
-    await visit()
-    proxy.begin(CUT)
-    source.name = 'new'
-    await Promise.allSettled(WRITERS[name]!(writer))
-    expect(isQueueEmpty(writer)).toBe(false)
-    proxy.end(CUT)
-    while (!isQueueEmpty(writer)) await visit()
-    expect(await visit()).toEqual(new Set(['new']))
-  })
+  it.each(Object.keys(WRITERS))(
+    "no parent entry stays stale if it's read while the invalidation of %s is being replayed",
+    async (name) => {
+      const { proxy, writer, source, visit } = await open(`during ${name}`, servers.slice(0, 1))
+      await visit()
+      proxy.begin(CUT)
+      source.name = 'new'
+      await Promise.allSettled(WRITERS[name]!(writer))
+      expect(isQueueEmpty(writer)).toBe(false)
+      proxy.end(CUT)
+      while (!isQueueEmpty(writer)) await visit()
+      expect(await visit()).toEqual(new Set(['new']))
+    },
+  )
 
-  /** A queued change covers about a second after its failure in any case, by the server's time. */
+  /** A queued invalidation always covers about one second of server time after its failure. */
   const outlastTheMargin = () => new Promise((resolve) => setTimeout(resolve, 1500))
 
   it.each(['each result', 'a namespace', 'a tag'])(
-    'no page stays old that was built while the removal of %s was queued',
+    'no parent entry stays stale if it was built while the invalidation of %s was queued',
     async (name) => {
       const { proxy, writer, reader, source, visit } = await open(`before ${name}`, servers.slice(0, 1))
       await visit()
@@ -97,7 +103,7 @@ describe.runIf(requireRedis())('on Redis', () => {
   )
 
   it.each(['each result', 'a namespace'])(
-    'no page stays old on a server that the writer could reach: %s',
+    'parent entries on a healthy server are also removed once the invalidation of %s is replayed',
     async (name) => {
       const { proxy, writer, source, visit } = await open(`two servers ${name}`, servers, { replicationFactor: 1 })
       await visit()
@@ -111,7 +117,7 @@ describe.runIf(requireRedis())('on Redis', () => {
     },
   )
 
-  it('a queued clear leaves the sessions that others have stored since', async () => {
+  it('a replayed clear keeps the entries that another client stored after the clear failed', async () => {
     const { proxy, writer, reader } = await open('sessions', servers.slice(0, 1))
     const sessions = reader.namespace('session')
     await sessions.set('before', 1)
@@ -124,7 +130,7 @@ describe.runIf(requireRedis())('on Redis', () => {
     expect([await sessions.get('before'), await sessions.get('since')]).toEqual([undefined, 2])
   })
 
-  it('a tag that reaches a server late leaves what was stored since it reached the first one', async () => {
+  it('a deleteByTag replayed late on a second server keeps entries stored after it reached the first', async () => {
     const second = await FaultProxy.open(servers[1]!.port)
     onTestFinished(() => second.close())
     const options = { namespace: 'late', replicationFactor: 1, inheritTags: true }
@@ -148,7 +154,7 @@ describe.runIf(requireRedis())('on Redis', () => {
     expect([await valuesOf('before'), await valuesOf('since')]).toEqual([new Set([undefined]), new Set(['since'])])
   })
 
-  it('a shard that is down does not hold back the tags of the parts on other shards', async () => {
+  it('with one shard down, the queue holds at most two items per failed cacheEvict, plus one shared tag', async () => {
     const cluster = await startRedisCluster({ replicas: false })
     onTestFinished(() => cluster.stop())
     const cache = openCache([cluster.masters[0]!], { inheritTags: true })
@@ -161,12 +167,12 @@ describe.runIf(requireRedis())('on Redis', () => {
     const outcomes = await evict(range(30))
     const failed = outcomes.filter(({ status }) => status === 'rejected').length
     expect(failed).toBeGreaterThan(0)
-    // Each one that fails may leave its key and its tag. All share one more tag.
+    // Each failed call may queue its key and its tag. All calls share one more tag.
     expect(queued()).toBeLessThanOrEqual(2 * failed + 1)
   })
 })
 
-it('on a file, no page stays old if visitors come between the transactions of the backlog', async () => {
+it("in SQLite, no parent entry stays stale if it's read while the retry queue is partly replayed", async () => {
   const path = tempPath()
   const writer = openFile(path, { inheritTags: true, operationTimeout: 0.05 })
   errorsOf(writer)

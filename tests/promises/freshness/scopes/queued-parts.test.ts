@@ -12,7 +12,7 @@ import type { RedisStore } from '../../../../packages/distributed/src/redis/stor
 
 const RESET = new CacheConnectionError('The connection was reset', { code: 'ECONNRESET' })
 
-it("no page stays old on another server if the error of a part's tag arrives after the call has ended", async () => {
+it("a parent entry on another server is invalidated even if the child's server reports its failure late", async () => {
   const nodes = await startNodes(2)
   const options = { inheritTags: true, replicationFactor: 1, operationTimeout: 60 }
   const [writer, reader] = [openCache(nodes, options), openCache(nodes, options)]

@@ -20,7 +20,7 @@ describe.runIf(requireRedis())('on Redis', () => {
     testSharedCache((options) => new DistributedCache({ ...options, nearCache, nodes: `127.0.0.1:${server.port}` }))
   })
 
-  it('a forced load with more tags than Redis takes removes the old value', async () => {
+  it('a forced load with more than 1,000 tags emits an error and removes the old value', async () => {
     const cache = openCache([server], { namespace: 'tags', operationTimeout: 20 })
     const errors = errorsOf(cache)
     const tags = Array.from({ length: 1001 }, (_, n) => `tag ${n}`)
@@ -30,7 +30,7 @@ describe.runIf(requireRedis())('on Redis', () => {
     expect([await cache.has('k'), errors.length]).toEqual([false, 1])
   })
 
-  describe('in an outage', () => {
+  describe('during an outage', () => {
     const CUT = { what: 'cut' } as const
     const open = async (namespace: string, options = {}) => {
       const proxy = await FaultProxy.open(server.port)
@@ -41,7 +41,7 @@ describe.runIf(requireRedis())('on Redis', () => {
       return { proxy, cache, other, errors: errorsOf(cache) }
     }
 
-    it('a transaction has its own outcome, and its invalidations are reported and queued', async () => {
+    it('aroundTransaction returns its result, and failed invalidations emit errors and are replayed later', async () => {
       const { proxy, cache, other, errors } = await open('transaction')
       await other.setMany([
         ['a', 1],
@@ -56,7 +56,7 @@ describe.runIf(requireRedis())('on Redis', () => {
     })
 
     it.each([false, true])(
-      'cachePut and cacheEvict in a transaction do not ask Redis, inheritTags: %s',
+      "cachePut and cacheEvict inside aroundTransaction don't read from Redis, inheritTags: %s",
       async (inheritTags) => {
         const { proxy, cache, other } = await open(`writers ${inheritTags}`, { inheritTags })
         const options = { namespace: 'user', key: (id: string) => id }
@@ -77,20 +77,23 @@ describe.runIf(requireRedis())('on Redis', () => {
       },
     )
 
-    it.each(['before', 'during'])('that begins %s a forced load, the old value is removed afterwards', async (when) => {
-      const { proxy, cache, other } = await open(when)
-      await other.set('k', 'old')
-      if (when === 'before') proxy.begin(CUT)
-      const load = () => {
-        if (when === 'during') proxy.begin(CUT)
-        return 'new'
-      }
-      expect(await cache.getOrSet('k', load, { force: true })).toBe('new')
-      proxy.end(CUT)
-      await until(async () => expect(await other.get('k')).not.toBe('old'))
-    })
+    it.each(['before', 'during'])(
+      'that starts %s a forced load, the old value is removed once Redis is back',
+      async (when) => {
+        const { proxy, cache, other } = await open(when)
+        await other.set('k', 'old')
+        if (when === 'before') proxy.begin(CUT)
+        const load = () => {
+          if (when === 'during') proxy.begin(CUT)
+          return 'new'
+        }
+        expect(await cache.getOrSet('k', load, { force: true })).toBe('new')
+        proxy.end(CUT)
+        await until(async () => expect(await other.get('k')).not.toBe('old'))
+      },
+    )
 
-    it('a page that is built from a near copy is not stored', async () => {
+    it('a parent entry built from a serveStaleOnOutage value is returned but not cached', async () => {
       const { proxy, cache, other } = await open('near', { nearCache: { serveStaleOnOutage: '1h' } })
       await other.set('user', 'old')
       await until(async () => expect([await cache.get('user'), cache.getStats().near?.items]).toEqual(['old', 1]))

@@ -1,4 +1,4 @@
-/** All cases, and those that only shared caches have. */
+/** Runs all of this folder's common tests, plus those that only apply to shared caches. */
 import type { Cache } from '@mtaio/core'
 import { withCache } from '@mtaio/decorators'
 import type { SharedCache, SharedCacheOptions } from '@mtaio/distributed'
@@ -33,7 +33,7 @@ export function testSharedCache(create: (options: SharedCacheOptions) => SharedC
   testUncacheable(open)
   testOriginals(open)
 
-  describe('a value that the codec refuses removes the old one', () => {
+  describe("a loaded value that can't be serialized emits an error and removes the old value", () => {
     it.each([{ force: true }, { ttl: '1h', refreshAhead: '10m' }])('with %o', async (options) => {
       const { cache } = await open()
       const errors = errorsOf(cache)
@@ -44,7 +44,7 @@ export function testSharedCache(create: (options: SharedCacheOptions) => SharedC
     })
   })
 
-  describe('one function in two builds', () => {
+  describe('withCache on two builds of one function with different source text', () => {
     /** Returns the function as two bundlers may write it, each with a cache of its own. */
     const builds = async (options?: { namespace: string }) => {
       const { cache, other } = await open()
@@ -62,7 +62,7 @@ export function testSharedCache(create: (options: SharedCacheOptions) => SharedC
 
     it("warns once if they keep replacing each other's results", async () => {
       const { web, worker, warnings } = await builds()
-      // A near cache hears of the other build's result a moment later, so it may take more calls.
+      // The other build's write reaches a near cache a moment later, so this may take more calls.
       for (let calls = 0; calls < 20; calls += 2) await web(7).then(() => worker(7))
       await until(async () =>
         expect(
@@ -79,14 +79,14 @@ export function testSharedCache(create: (options: SharedCacheOptions) => SharedC
       expect(warnings).toEqual([])
     })
 
-    it('shares its results with a namespace', async () => {
+    it('shares results between the builds without a warning if they set `namespace`', async () => {
       const { web, worker, loads, warnings } = await builds({ namespace: 'user' })
       for (let calls = 0; calls < 20; calls += 2) await web(7).then(() => worker(7))
       expect([loads(), warnings]).toEqual([1, []])
     })
   })
 
-  it('a load inherits the tags of a part that another process has loaded under its lease', async () => {
+  it('a parent entry inherits the tags of a child that another process loaded with singleFlight', async () => {
     const { cache, other } = await open({ inheritTags: true, loading: { singleFlight: 'cluster' } })
     const held = gate()
     const elsewhere = other.getOrSet('user', ({ setTags }) => held.wait().then(() => setTags(['u']) ?? 1))

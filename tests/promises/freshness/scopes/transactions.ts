@@ -6,7 +6,7 @@ import { gate, lazy, type Open, tagsOf, turn } from './fixture.js'
 
 const failure = new Error('rolled back')
 
-/** Each ends the entry `user:7`, which has the tag `u`. */
+/** Each of these invalidates the entry `user:7`, which has the tag `u`. */
 const changes: Record<string, (cache: Cache) => Promise<unknown>> = {
   delete: (cache) => cache.delete('user:7'),
   deleteMany: (cache) => cache.deleteMany(['user:7', 'absent']),
@@ -28,29 +28,32 @@ const changes: Record<string, (cache: Cache) => Promise<unknown>> = {
 
 export function testTransactions(open: Open): void {
   describe('aroundTransaction', () => {
-    it.each(Object.keys(changes))('keeps %s for its end, whether it resolves or rejects', async (name) => {
-      const { cache: root } = await open()
-      for (const [cache, isCommitted] of [
-        [root, true] as const,
-        [root.namespace('a').namespace('b'), false] as const,
-      ]) {
-        await cache.set('user:7', 'old', { tags: ['u'] })
-        const held = gate()
-        const outcome = aroundTransaction(root, async () => {
-          await turn()
-          await changes[name]!(cache)
-          await held.wait()
-          return isCommitted ? 'committed' : Promise.reject(failure)
-        }).catch((error) => error)
-        await held.reached
-        expect(await cache.get('user:7')).toBe('old')
-        held.open()
-        expect(await outcome).toBe(isCommitted ? 'committed' : failure)
-        expect(await cache.get('user:7')).toBeUndefined()
-      }
-    })
+    it.each(Object.keys(changes))(
+      'defers the invalidation from %s until its function resolves or rejects',
+      async (name) => {
+        const { cache: root } = await open()
+        for (const [cache, isCommitted] of [
+          [root, true] as const,
+          [root.namespace('a').namespace('b'), false] as const,
+        ]) {
+          await cache.set('user:7', 'old', { tags: ['u'] })
+          const held = gate()
+          const outcome = aroundTransaction(root, async () => {
+            await turn()
+            await changes[name]!(cache)
+            await held.wait()
+            return isCommitted ? 'committed' : Promise.reject(failure)
+          }).catch((error) => error)
+          await held.reached
+          expect(await cache.get('user:7')).toBe('old')
+          held.open()
+          expect(await outcome).toBe(isCommitted ? 'committed' : failure)
+          expect(await cache.get('user:7')).toBeUndefined()
+        }
+      },
+    )
 
-    it('lets loads read, share and store nothing, and leaves other callers alone', async () => {
+    it('makes loads inside it bypass the cache and request coalescing, without affecting other callers', async () => {
       const { cache } = await open({ loading: { staleWhileRevalidate: '1h', staleIfError: '1h', errorTtl: '1h' } })
       await cache.setMany({ live: 'old', stale: 'old' })
       await cache.expire('stale')
@@ -73,7 +76,7 @@ export function testTransactions(open: Open): void {
       expect(await cache.getOrSet('stale', () => 'new')).toBe('old')
     })
 
-    it('lets nobody join its loads, or its calls of loadMany', async () => {
+    it("doesn't share its loads or loadMany batches with outside callers", async () => {
       const loadMany = vi.fn(async (keys: readonly string[]) => keys.map((key) => [key, 1] as const))
       const { cache } = await open({ loadMany })
       const held = gate()
@@ -86,7 +89,7 @@ export function testTransactions(open: Open): void {
       expect(loadMany.mock.calls.map(([keys]) => keys).sort()).toEqual([['a'], ['b']])
     })
 
-    it('works with withCache, cachePut and a query that begins when it is awaited', async () => {
+    it('keeps withCache and cachePut from caching uncommitted rows, even in a lazy thenable', async () => {
       const { cache } = await open()
       let row = 'Ada'
       const find = withCache(cache, { namespace: 'user' })(async (_id: number) => row)
@@ -104,7 +107,7 @@ export function testTransactions(open: Open): void {
       expect(await find(7)).toBe('Ada')
     })
 
-    it('lets cachePut read nothing, also without a reader in this process', async () => {
+    it('makes cachePut delete the entry without reading it, even if this process has no matching withCache', async () => {
       const { cache } = await open()
       await cache.set('user:a', 'old')
       const getEntry = vi.spyOn(cache, 'getEntry')
@@ -113,7 +116,7 @@ export function testTransactions(open: Open): void {
       expect([await cache.has('user:a'), getEntry.mock.calls]).toEqual([false, []])
     })
 
-    it('removes a result that was refreshed within it', async () => {
+    it('leaves no stale withCache result after a refresh() inside it', async () => {
       const { cache } = await open()
       let row = 'Ada'
       const find = withCache(cache, { namespace: 'user' })(async (_id: number) => row)
@@ -125,7 +128,7 @@ export function testTransactions(open: Open): void {
       expect(await find(7)).toBe('Grace')
     })
 
-    it('applies nothing before the outermost one ends', async () => {
+    it('defers deletes in nested transactions until the outermost one ends', async () => {
       const { cache } = await open()
       const [a, b] = [cache.namespace('a'), cache.namespace('b')]
       await Promise.all([a.set('k', 1), a.set('l', 1), b.set('k', 1), cache.set('k', 1)])
@@ -134,14 +137,14 @@ export function testTransactions(open: Open): void {
         await a.delete('l')
         await aroundTransaction(a, () => a.delete('k'))
         await aroundTransaction(b, () => b.delete('k'))
-        // No transaction concerns the cache itself.
+        // The root namespace isn't part of any of these transactions.
         await cache.delete('k')
         expect(await left()).toEqual([true, true, true, false])
       })
       expect(await left()).toEqual([false, false, false, false])
     })
 
-    it('lets counters, add and take act at once, and deletions say what they find', async () => {
+    it('applies increment, add, and take immediately, and delete still returns whether the key exists', async () => {
       const { cache, other } = await open()
       await cache.setMany({ token: 1, k: 1 })
       await aroundTransaction(cache, async () => {
@@ -157,7 +160,7 @@ export function testTransactions(open: Open): void {
       expect([await cache.get('n'), await cache.get('lock')]).toEqual([1, 1])
     })
 
-    it('outlasts the handle that invalidated, and ends for work that it has left running', async () => {
+    it('applies a deferred delete even if its namespace was closed, and caches writes made after the commit', async () => {
       const { cache } = await open()
       const held = gate()
       let later: Promise<unknown> | undefined
@@ -173,7 +176,7 @@ export function testTransactions(open: Open): void {
       expect([await cache.namespace('tenant').has('k'), await cache.has('later')]).toEqual([false, true])
     })
 
-    it('passes tags to a load around it', async () => {
+    it('passes the tags of loads inside it to an enclosing load', async () => {
       const { cache } = await open({ inheritTags: true })
       await cache.getOrSet('page', () => aroundTransaction(cache, () => cache.getOrSet('k', () => 1, { tags: ['u'] })))
       expect([await tagsOf(cache, 'page'), await cache.has('k')]).toEqual([['u'], false])

@@ -1,4 +1,4 @@
-/** Calls that users' data keeps from being cached are answered all the same. */
+/** Calls still return a result when user input prevents caching. */
 import { aroundTransaction } from '@mtaio/core'
 import { cacheEvict, cachePut, withCache } from '@mtaio/decorators'
 import { describe, expect, it, vi } from 'vitest'
@@ -7,8 +7,8 @@ import { errorsOf, type Open } from './fixture.js'
 const HALF_AN_EMOJI = '🙂'.slice(0, 1)
 
 export function testUncacheable(open: Open): void {
-  describe("users' data fails no call:", () => {
-    it('a tag with half an emoji is either stored, or reported', async () => {
+  describe('calls with unusual user input', () => {
+    it('a load whose tag has a lone surrogate returns its value, and either caches it or emits an error', async () => {
       const { cache } = await open({ inheritTags: true })
       const errors = errorsOf(cache)
       const tags = ['users', HALF_AN_EMOJI]
@@ -23,7 +23,7 @@ export function testUncacheable(open: Open): void {
       for (const { message } of errors) expect(message).toMatch(/a tag must be well-formed/)
     })
 
-    it('a tag with half an emoji holds up neither the other tags of an invalidation nor a transaction', async () => {
+    it('an invalidation still applies its other tags if one tag has a lone surrogate', async () => {
       const { cache } = await open()
       const tags = ['users', HALF_AN_EMOJI]
       const save = cacheEvict(cache, { tags: () => tags })(async () => 'saved')
@@ -37,17 +37,20 @@ export function testUncacheable(open: Open): void {
     it.each([
       ['70,000 letters', ['t'.repeat(70_000)]],
       ['1,001 tags', Array.from({ length: 1001 }, (_, n) => `${n}`)],
-    ])('tags of %s are either stored, or reported', async (_name, tags) => {
-      const { cache } = await open()
-      const errors = errorsOf(cache)
-      expect(await cache.getOrSet('k', () => 1, { tags })).toBe(1)
-      expect(await cache.has('k')).toBe(errors.length === 0)
-    })
+    ])(
+      'a load with oversized tags (%s) returns its value, and either caches it or emits an error',
+      async (_name, tags) => {
+        const { cache } = await open()
+        const errors = errorsOf(cache)
+        expect(await cache.getOrSet('k', () => 1, { tags })).toBe(1)
+        expect(await cache.has('k')).toBe(errors.length === 0)
+      },
+    )
 
     it.each([
       ['500,001 numbers', () => Array(500_001).fill(1), /this large/],
       ['101 levels', () => JSON.parse('['.repeat(101) + ']'.repeat(101)), /deeper than 100/],
-    ])('an argument of %s goes to the source, and is reported', async (_name, make, reason) => {
+    ])('withCache bypasses the cache and emits a CacheKeyError for an argument of %s', async (_name, make, reason) => {
       const { cache } = await open()
       const errors = errorsOf(cache)
       const source = vi.fn(async (_argument: unknown) => 'answer')

@@ -14,7 +14,7 @@ export function testVerification(open: Open): void {
   }
 
   describe('verifyHits', () => {
-    it('names the key, tags and stale paths of a forgotten invalidation, counts it, and repairs nothing', async () => {
+    it("reports and counts a stale hit with its key, tags, and differing paths, but doesn't fix the entry", async () => {
       const { cache, mismatches } = await verified()
       const row = { id: 7, team: { name: 'old' } }
       let loads = 0
@@ -29,7 +29,7 @@ export function testVerification(open: Open): void {
       expect((await cache.get('user')).team.name).toBe('old')
     })
 
-    it('finds rows that are gone, in namespaces, batches and withCache', async () => {
+    it('detects deleted rows behind withCache hits and getOrSetMany hits in a namespace', async () => {
       const { cache, mismatches } = await verified()
       const rows = new Map([['a', 1]])
       const find = withCache(cache, { namespace: 'find' })(async (id: string) => rows.get(id))
@@ -44,7 +44,7 @@ export function testVerification(open: Open): void {
       ])
     })
 
-    it('asks the source for the parts of a page, too, and changes none of them', async () => {
+    it('reloads child entries when checking a parent, without changing the cached children', async () => {
       const { cache, mismatches } = await verified()
       let name = 'old'
       const render = () => cache.getOrSet('user', () => name)
@@ -55,7 +55,7 @@ export function testVerification(open: Open): void {
       expect(await cache.get('user')).toBe('old')
     })
 
-    it("never drops another request's change that a queue runs within a check", async () => {
+    it("still applies writes and invalidations that run in a check's async context", async () => {
       const { cache, mismatches } = await verified()
       await cache.setMany([
         ['k', 1],
@@ -72,14 +72,14 @@ export function testVerification(open: Open): void {
         await cache.getOrSet('forced', () => 'new', { force: true })
         await aroundTransaction(cache, () => cache.delete('committed'))
       }
-      // As p-queue does: the next task begins in the scope of the one that has ended.
+      // As in p-queue, the next task starts in the async context of the one that just finished.
       await cache.getOrSet('k', () => changes().then(() => 1))
       await mismatches()
       const values = await cache.getMany(['deleted', 'tagged', 'set', 'forced', 'committed'])
       expect([...values.values()]).toEqual([undefined, undefined, 'new', 'new', undefined])
     })
 
-    it('gives no alarm for an invalidation that is still to come', async () => {
+    it("reports no mismatch if the entry is deleted while it's being checked", async () => {
       const { cache, other, finish, mismatches } = await verified()
       await cache.set('k', 'old')
       const held = gate()
@@ -90,7 +90,7 @@ export function testVerification(open: Open): void {
       expect(await mismatches()).toEqual([])
     })
 
-    it('finds a write between two hits while the first hit is still being checked, and reports it once', async () => {
+    it('reports one mismatch if the source changes while an earlier hit is still being checked', async () => {
       const { cache, finish, mismatches } = await verified()
       await cache.set('k', 'old')
       const held = gate()
@@ -101,7 +101,7 @@ export function testVerification(open: Open): void {
       expect(await mismatches()).toMatchObject([{ key: 'k' }])
     })
 
-    it('compares values as a hit returns them', async () => {
+    it('ignores differences caused by serialization or by fields that a schema strips', async () => {
       const { cache, mismatches } = await verified()
       const validate = (value: unknown) => ({ value: { id: (value as { id: number }).id } })
       const schema = { '~standard': { version: 1 as const, validate } }
@@ -124,7 +124,7 @@ export function testVerification(open: Open): void {
       expect(await mismatches()).toEqual([])
     })
 
-    it('fails no caller, and reports only what onMismatch throws', async () => {
+    it('never fails the caller, and emits an error only if onMismatch throws', async () => {
       const { cache, finish } = await open()
       const errors = errorsOf(cache)
       const thrown = new Error('thrown')
@@ -139,7 +139,7 @@ export function testVerification(open: Open): void {
 
     const keys = Array.from({ length: 150 }, (_, n) => `key ${n}`)
 
-    it('with a share of 1 checks all of 150 hits, 100 at a time, and none after its end', async () => {
+    it("with share: 1, checks all 150 hits, 100 at a time, and none after it's stopped", async () => {
       const { cache, finish, stop, mismatches } = await verified()
       await cache.setMany(keys.map((key) => [key, 'old']))
       const held = gate()
@@ -155,7 +155,7 @@ export function testVerification(open: Open): void {
       expect(load).toHaveBeenCalledTimes(151)
     })
 
-    it('with a smaller share skips the hits beyond 100 at a time', async () => {
+    it('with a share below 1, skips hits beyond 100 concurrent checks', async () => {
       const { cache, finish } = await open()
       const stop = verifyHits(cache, { share: 1 - 1e-12 })
       await cache.setMany(keys.map((key) => [key, 1]))
@@ -165,7 +165,7 @@ export function testVerification(open: Open): void {
       expect(load.mock.calls.flatMap(([missing]) => missing)).toHaveLength(100)
     })
 
-    it('with a share of 1 warns once of hits that it could not check', async () => {
+    it('with share: 1, warns once if loader failures prevent it from checking hits', async () => {
       const { cache, mismatches } = await verified()
       const warnings = warningsOf(/verifyHits/)
       await cache.setMany({ a: 1, b: 1 })

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { plainHitsOf } from '../../engine.js'
 import { TTLCache } from '../../index.js'
 
-it('plainHitsOf still finds the hits of a local cache, and none if it refreshes ahead', async () => {
+it('plainHitsOf reads hits from a local cache, and returns undefined if it uses refreshAhead', async () => {
   const cache = new TTLCache<number>()
   await cache.set('a', 1)
   const hits = plainHitsOf(cache)!

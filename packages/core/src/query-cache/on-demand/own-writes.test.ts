@@ -19,7 +19,7 @@ function open() {
     ownWrites,
     connection,
     unpolled: () => TABLES.filter((tag) => ownWrites.hasAnyOf([tag])),
-    /** Runs a statement as a transaction of its own. */
+    /** Runs a statement in its own transaction. */
     run(text: string | undefined): void {
       connection.clear()
       connection.add(text)
@@ -28,7 +28,7 @@ function open() {
   }
 }
 
-describe('the tables of a write', () => {
+describe('detecting which tables a statement writes', () => {
   it.each([
     ['insert into posts values (1)', ['public.posts']],
     ['UPDATE "public"."POSTS" SET n = 1', ['public.posts']],
@@ -53,35 +53,35 @@ describe('the tables of a write', () => {
     ['with p as (select $$a$$) delete from posts', ['public.posts']],
     ['with recursive p as (select 1) cycle n set seen using path delete from posts', ['public.posts']],
     [undefined, []],
-  ])('%s names %j', (text, tables) => {
+  ])('%s writes to %j', (text, tables) => {
     const { run, unpolled, ownWrites } = open()
     run(text)
     expect(unpolled()).toEqual(tables)
     expect(ownWrites.isEmpty).toBe(tables.length === 0)
   })
 
-  it('are looked for only at the start of a huge text', () => {
+  it('searches only the start of a very long statement', () => {
     const { run, unpolled } = open()
     run(`insert into posts values ('${' '.repeat(MAX_TEXT_LENGTH)} users')`)
     expect(unpolled()).toEqual(['public.posts'])
   })
 
-  it('are those that are followed now', () => {
+  it('reports only tables that are currently followed', () => {
     const { run, unpolled, ownWrites } = open()
     ownWrites.follow([{ oid: '1', name: 'public.posts', tag: 'public.posts' }], [])
     run('delete from users using posts')
     expect(unpolled()).toEqual(['public.posts'])
   })
 
-  it('concern a read of several tables if one of them is written', () => {
+  it('flags a multi-table read when any one of its tables was written', () => {
     const { run, ownWrites } = open()
     run('delete from posts')
     expect(ownWrites.hasAnyOf(['public.users', 'public.posts'])).toBe(true)
   })
 })
 
-describe('a write counts', () => {
-  it('from its commit, even if a poll has run during its transaction', () => {
+describe('a table written by this process is flagged as changed', () => {
+  it('when the write commits, even if a poll ran during the transaction', () => {
     const { connection, ownWrites, unpolled } = open()
     for (const text of ['begin', 'delete from posts', 'delete from bücher']) connection.add(text)
     expect(unpolled()).toEqual([])
@@ -90,7 +90,7 @@ describe('a write counts', () => {
     expect(unpolled()).toEqual(['public.posts', 'public.bücher'])
   })
 
-  it('until a poll has ended that began after its commit', () => {
+  it('until a poll that started after the commit has finished', () => {
     const { run, ownWrites, unpolled } = open()
     run('delete from posts using bücher')
     const endPoll = ownWrites.beforePoll()
@@ -102,7 +102,7 @@ describe('a write counts', () => {
     expect(ownWrites.isEmpty).toBe(true)
   })
 
-  it('at each commit until its connection is idle, because it may wait behind another statement', () => {
+  it('at every commit until the connection is idle, because the write may still be queued', () => {
     const { connection, ownWrites, unpolled, run } = open()
     for (const text of ['select 1', 'delete from posts']) connection.add(text)
     connection.commit()
@@ -115,21 +115,21 @@ describe('a write counts', () => {
   })
 })
 
-describe('a check of the catalog', () => {
+describe('a catalog check for schema changes', () => {
   it.each([
     ['refresh materialized view posts', 1],
     ['  ALTER TABLE posts ADD n integer', 1],
     ['select 1; drop table posts', 1],
     ['drop table sessions', 0],
     ["update posts set title = 'drop it'", 0],
-  ])('is demanded by %s %i times', (text, times) => {
+  ])('is triggered by %s %i times', (text, times) => {
     const { run, onCatalogChanged } = open()
     run(text)
     run('delete from posts')
     expect(onCatalogChanged).toHaveBeenCalledTimes(times)
   })
 
-  it('is demanded when the transaction ends, whatever follows the DDL in it', () => {
+  it('is triggered when a transaction with DDL commits, even if other statements follow the DDL', () => {
     const { connection, onCatalogChanged } = open()
     for (const text of ['begin', 'alter table posts add n integer', 'delete from users']) connection.add(text)
     expect(onCatalogChanged).not.toHaveBeenCalled()
@@ -138,7 +138,7 @@ describe('a check of the catalog', () => {
   })
 })
 
-describe('cascades with a schema per tenant', () => {
+describe('tracking foreign key cascades with a schema per tenant', () => {
   /** In each schema, `t0` cascades to `t1`, which cascades to `t2`, and so on up to `t90`. */
   function openTenants(count: number) {
     const schemas = Array.from({ length: count }, (_, index) => `tenant${index}`)
@@ -190,14 +190,14 @@ describe('cascades with a schema per tenant', () => {
     ['delete from tenant1.t0 where id = 1', 'delete from tenant2.t0 where id = 2'],
     ['update t0 set id = 1, a = 1', 'update t0 set b = 2, id = 2'],
     ['truncate tenant1.t0 cascade', 'truncate tenant2.t0 cascade'],
-  ])('add almost no work to an INSERT after a similar statement: %s', (first, second) => {
+  ])('costs about as much as an INSERT once a similar statement has run: %s', (first, second) => {
     const { run } = openTenants(30)
     run(first)
     const baseline = insertionsDuring(() => run('insert into t0 values (1)'))
     expect(insertionsDuring(() => run(second))).toBeLessThan(baseline + 10)
   })
 
-  it('depend on the kind of statement and on the current foreign keys', () => {
+  it('flags child tables based on the statement type and the current foreign keys', () => {
     const { run, ownWrites, tables, written } = openTenants(2)
     const writtenBy = (text: string): string[] => {
       ownWrites.beforePoll()()
@@ -212,18 +212,21 @@ describe('cascades with a schema per tenant', () => {
     expect(writtenBy('delete from t88')).toEqual(['t88'])
   })
 
-  it.each(['one transaction', 'separate transactions'])('last until the next poll after many writes in %s', (mode) => {
-    const { run, connection, ownWrites, names, written } = openTenants(2)
-    const endEarlierPoll = ownWrites.beforePoll()
-    for (let index = 0; index < names.length; index += 2) {
-      const text = `update t${index} set id = 1`
-      if (mode === 'one transaction') connection.add(text)
-      else run(text)
-    }
-    connection.commit()
-    endEarlierPoll()
-    expect(written()).toEqual(names)
-    ownWrites.beforePoll()()
-    expect([written(), ownWrites.isEmpty]).toEqual([[], true])
-  })
+  it.each(['one transaction', 'separate transactions'])(
+    'keeps all affected tables flagged until the next poll after many writes in %s',
+    (mode) => {
+      const { run, connection, ownWrites, names, written } = openTenants(2)
+      const endEarlierPoll = ownWrites.beforePoll()
+      for (let index = 0; index < names.length; index += 2) {
+        const text = `update t${index} set id = 1`
+        if (mode === 'one transaction') connection.add(text)
+        else run(text)
+      }
+      connection.commit()
+      endEarlierPoll()
+      expect(written()).toEqual(names)
+      ownWrites.beforePoll()()
+      expect([written(), ownWrites.isEmpty]).toEqual([[], true])
+    },
+  )
 })

@@ -7,7 +7,7 @@ import { type Attempt, Schedule } from './schedule.js'
 const SEED = Number(process.env.MTAIO_SEED ?? 1)
 const [INTERVAL, BOUND, TIMEOUT] = [100, 150, 80]
 
-/** The monotonic time and the date, ms. */
+/** The monotonic and wall-clock times, in milliseconds. */
 let clocks: { now: number; date: number }
 let schedule: Schedule
 
@@ -31,7 +31,7 @@ function poll(duration = 0, ageOfOther?: number): Attempt {
   return attempt
 }
 
-/** What a read finds that is called now. */
+/** Returns the state that a read would see now. */
 function read(): { isPollDue: boolean; mayHit: boolean } {
   return { isPollDue: schedule.isPollDue(), mayHit: schedule.covers(clocks.now) }
 }
@@ -40,7 +40,7 @@ const CURRENT = { isPollDue: false, mayHit: true }
 const DUE = { isPollDue: true, mayHit: true }
 const OUTDATED = { isPollDue: true, mayHit: false }
 
-/** Expects what reads find at these times from now. */
+/** Asserts the state that a read sees at each offset from now. */
 function expectReads(...steps: [at: number, found: ReturnType<typeof read>][]): void {
   const start = clocks.now
   for (const [at, found] of steps) {
@@ -49,27 +49,27 @@ function expectReads(...steps: [at: number, found: ReturnType<typeof read>][]): 
   }
 }
 
-describe('a poll', () => {
-  it('is needed for the first hit', () => {
+describe('an on-demand poll for database changes', () => {
+  it('must succeed before the first cache hit is allowed', () => {
     expect(read()).toEqual(OUTDATED)
   })
 
-  it('serves for 1.5 intervals from its beginning, and the next is due after one', () => {
+  it('allows hits for 1.5 intervals after it starts, and is due again after one interval', () => {
     poll(30)
     expectReads([69, CURRENT], [70, DUE], [120, DUE], [121, OUTDATED])
   })
 
-  it('serves a read that has waited for it, however long it took', () => {
+  it('allows hits for reads made within 1.5 intervals of its start, however long it takes', () => {
     const { began } = poll(1000)
     expect([schedule.covers(began + BOUND), schedule.covers(began + BOUND + 1)]).toEqual([true, false])
   })
 
-  it('of another process counts from its own beginning, and that process gets the next turn', () => {
+  it("by another process allows hits from its start time, and delays this process's next poll", () => {
     poll(0, 40)
     expectReads([84, CURRENT], [85, DUE], [110, DUE], [111, OUTDATED])
   })
 
-  it('of another process does not replace a later one of this process', () => {
+  it("by another process doesn't override a more recent poll by this process", () => {
     poll()
     poll(0, 90)
     expectReads([BOUND, DUE])
@@ -82,14 +82,14 @@ describe('a poll', () => {
     expect([schedule.isCheckDue(), poll().checksCatalog]).toEqual([true, true])
   })
 
-  it('that fails ends the hits, and is repeated after a second', () => {
+  it('that fails disables hits, and is retried after one second', () => {
     poll()
     schedule.fail(schedule.begin(true))
     const paused = { isPollDue: false, mayHit: false }
     expectReads([0, paused], [999, paused], [1000, OUTDATED])
   })
 
-  it('that keeps running into its timeout is repeated after longer pauses, until one succeeds', () => {
+  it('that keeps timing out is retried with increasing backoff, which resets on success', () => {
     const paused = { isPollDue: false, mayHit: false }
     for (const pauses of [[1000, 25_000, 50_000, 60_000], [1000]]) {
       for (const pause of pauses) {
@@ -103,8 +103,8 @@ describe('a poll', () => {
   })
 })
 
-describe('outdate', () => {
-  it('demands a poll that begins later and checks the catalog, also while the clock stands still', () => {
+describe('Schedule.outdate', () => {
+  it("disables hits until a new poll checks the catalog, even if the clock hasn't advanced", () => {
     poll()
     const earlier = schedule.begin(true)
     schedule.outdate()
@@ -115,7 +115,7 @@ describe('outdate', () => {
     expect(read()).toEqual(CURRENT)
   })
 
-  it('lets no earlier poll start the pause after a failure', () => {
+  it('prevents a retry delay when a poll that started earlier fails', () => {
     const earlier = schedule.begin(true)
     schedule.outdate()
     schedule.fail(earlier)
@@ -123,19 +123,19 @@ describe('outdate', () => {
   })
 })
 
-describe('a read waits', () => {
-  it('only for a poll that began at most 1.5 intervals before it', () => {
+describe('a read during an in-flight poll', () => {
+  it('waits only if the poll started at most 1.5 intervals earlier', () => {
     const attempt = schedule.begin(true)
     expect([BOUND, BOUND + 1].map((ms) => schedule.isWorthWaiting(attempt, clocks.now + ms))).toEqual([true, false])
   })
 
-  it('only for a poll that will end within its timeout, if that takes as long as the previous one', () => {
+  it("waits only if the previous poll's duration suggests that it'll finish within the timeout", () => {
     poll(TIMEOUT + 10)
     const attempt = schedule.begin(true)
     expect([9, 10].map((ms) => schedule.isWorthWaiting(attempt, clocks.now + ms))).toEqual([false, true])
   })
 
-  it('not for a poll that has to connect, but for the next, however long connecting took', () => {
+  it("doesn't wait if the poll has to connect, but waits for the next one even after a slow connect", () => {
     const connecting = schedule.begin(false)
     expect(schedule.isWorthWaiting(connecting, clocks.now)).toBe(false)
     pass(10 * TIMEOUT)
@@ -144,25 +144,25 @@ describe('a read waits', () => {
   })
 })
 
-describe('the clocks', () => {
+describe('clock jump detection', () => {
   it.each([
     ['the machine was suspended', 0, 21],
     ['the date was set back', 0, -21],
     ['both have gone back', -1, -1],
-  ])('outdate all polls if %s', (_, now, date) => {
+  ])('disables hits until the next poll if %s', (_, now, date) => {
     poll()
     clocks = { now: clocks.now + now, date: clocks.date + date }
     expect(read()).toEqual(OUTDATED)
   })
 
-  it('outdate a poll during which the machine was suspended', () => {
+  it('ignores a poll during which the machine was suspended', () => {
     const attempt = schedule.begin(true)
     clocks.date += 60_000
     schedule.succeed(attempt, undefined)
     expect(read()).toEqual(OUTDATED)
   })
 
-  it('may drift apart', () => {
+  it('tolerates gradual drift between the wall clock and the monotonic clock', () => {
     poll()
     for (let step = 0; step < 5; step++) {
       clocks.date += 20
@@ -171,10 +171,10 @@ describe('the clocks', () => {
   })
 })
 
-it('lets a read hit exactly if a poll of the last 1.5 intervals has succeeded, and nothing has outdated that', () => {
+it('allows a hit exactly when a successful, still valid poll started within the last 1.5 intervals', () => {
   const draw = seededRandom(SEED)
   const answers = { hits: 0, refusals: 0 }
-  /** When the polls began that still count, by the date, which goes on while the machine is suspended. */
+  /** Start times of the polls that are still valid, on the wall clock, which keeps running while the machine is suspended. */
   let beginnings: number[] = []
   let running: { attempt: Attempt; date: number; counts: boolean } | undefined
   const forgetPolls = (): void => {

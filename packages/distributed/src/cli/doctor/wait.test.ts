@@ -27,7 +27,7 @@ async function wait(answers: (Finding[] | Error)[], isStrict = false) {
   return { ...result, checkedAt, told: stderr.mock.calls.map(([line]) => line) }
 }
 
-it('ends with the first check that finds the copies ok, even after one that has failed', async () => {
+it('doctor --wait stops as soon as the replicas are in sync, even after a failed check', async () => {
   expect(await wait([[BEHIND], new Error('connection lost'), [FILLED]])).toMatchObject({
     hasTimedOut: false,
     findings: [FILLED],
@@ -35,7 +35,7 @@ it('ends with the first check that finds the copies ok, even after one that has 
   })
 })
 
-it('checks a last time when the time is over, and tells each reason for waiting once', async () => {
+it('doctor --wait checks once more at the timeout, and prints each reason for waiting once', async () => {
   expect(await wait([[BEHIND]])).toEqual({
     hasTimedOut: true,
     findings: [BEHIND],
@@ -45,24 +45,27 @@ it('checks a last time when the time is over, and tells each reason for waiting 
 })
 
 it.each([finding('copies', 'warning'), finding('copies', 'note'), finding('topology', 'ok')])(
-  'keeps the gate closed if the only finding is $message',
+  'doctor --wait times out if the only finding is $message',
   async (only) => {
     expect((await wait([[only]])).hasTimedOut).toBe(true)
   },
 )
 
-it.each(['problem', 'warning'] as const)('waits for a %s of another check only with --strict', async (level) => {
-  const findings = [finding('memory', level), FILLED]
-  expect((await wait([findings])).hasTimedOut).toBe(false)
-  expect((await wait([findings], true)).hasTimedOut).toBe(true)
-})
+it.each(['problem', 'warning'] as const)(
+  'doctor --wait waits on a %s unrelated to replication only with --strict',
+  async (level) => {
+    const findings = [finding('memory', level), FILLED]
+    expect((await wait([findings])).hasTimedOut).toBe(false)
+    expect((await wait([findings], true)).hasTimedOut).toBe(true)
+  },
+)
 
-it('names the server that keeps it from comparing the copies', async () => {
+it('doctor --wait prints the topology problem that prevents it from comparing replicas', async () => {
   const { told } = await wait([[finding('topology', 'ok'), finding('topology', 'problem')]])
   expect(told[0]).toBe('mtaio: waiting: the replicas cannot be compared: topology problem\n')
 })
 
-it('does not wait after wrong usage', async () => {
+it('doctor --wait rejects on a configuration error instead of retrying', async () => {
   await expect(wait([new CacheConfigError('wrong')])).rejects.toThrow('wrong')
 })
 
@@ -73,11 +76,11 @@ it.each([
   ['90s', 90_000],
   ['10 minutes', 600_000],
   ['1h30m', 5_400_000],
-])('reads the duration %s', (text, ms) => {
+])('doctor --wait parses the duration %s', (text, ms) => {
   expect(parseWaitLimit(text)).toBe(ms)
 })
 
-it.each(['', 'soon', '-5s', '5M', 'Infinity'])("refuses the duration '%s'", (text) => {
+it.each(['', 'soon', '-5s', '5M', 'Infinity'])("doctor --wait rejects the invalid duration '%s'", (text) => {
   expect(() => parseWaitLimit(text)).toThrow(
     `--wait must be a finite duration, such as 90s, 10m or 1h30m, not '${text}'`,
   )
@@ -86,6 +89,6 @@ it.each(['', 'soon', '-5s', '5M', 'Infinity'])("refuses the duration '%s'", (tex
 it.each([
   ['file:cache.db', 'a SQLite cache has no replicas'],
   ['localhost:6379', 'list all of them'],
-])('refuses to wait for %s', (url, reason) => {
+])('doctor --wait rejects %s, which has no replicas to compare', (url, reason) => {
   expect(() => requireSeveralServers(connectionOf({ values: {}, lists: { url: [url] } }, {}))).toThrow(reason)
 })

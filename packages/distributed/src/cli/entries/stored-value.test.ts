@@ -21,19 +21,19 @@ it.each<[unknown, string, unknown]>([
   [/a/g, '/a/g', typed('RegExp', '/a/g')],
   [new Set([new Point()]), 'Set(1) { Point { x: 1 } }', typed('Set', [typed('Point', { x: 1 })])],
   [{ a: new Map([[1, 2]]) }, '{ a: Map(1) { 1 => 2 } }', { a: typed('Map', [[1, 2]]) }],
-])('shows %o as text and as JSON', async (value, text, json) => {
+])('formats the stored value %o as text and as JSON', async (value, text, json) => {
   const decoded = await decodeStored('key', codec.encode('key', value))
   expect([formatValue(decoded), toJsonValue(decoded)]).toEqual([text, json])
 })
 
-it('reports damaged bytes', async () => {
+it('throws when decoding a truncated stored value', async () => {
   const encoded = codec.encode('key', new Point())
   await expect(decodeStored('key', { ...encoded, payload: encoded.payload.subarray(0, -1) })).rejects.toThrow(
     'cut short',
   )
 })
 
-it('shows durations by their two largest units', () => {
+it('formats a duration with its two largest units', () => {
   const seconds = [0.25, 59.6, 598, 3601, 90_061, Number.POSITIVE_INFINITY]
   expect(seconds.map(formatDuration)).toEqual(['250ms', '1m', '9m 58s', '1h', '1d 1h', 'forever'])
 })

@@ -1,4 +1,4 @@
-/** The calls of `DistributedCache` on a healthy real server. */
+/** Tests `DistributedCache` operations on a healthy real server. */
 
 import { inspect } from 'node:util'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
@@ -11,7 +11,7 @@ import { DistributedCache } from './distributed-cache.js'
 describe.runIf(requireRedis())('a cache on real servers', () => {
   useSharedServer()
 
-  it('returns what was loaded also where it cannot be stored, and reports that with the way out', async () => {
+  it("returns a loaded value that can't be serialized, and emits an error that suggests a fix", async () => {
     class Row {
       id = 1
     }
@@ -41,14 +41,14 @@ describe.runIf(requireRedis())('a cache on real servers', () => {
     await expect(cache.set('row', row)).rejects.toThrow("cannot store 'row'")
   })
 
-  it('shows no password, whatever of it is logged', () => {
+  it("doesn't reveal its password through inspect or JSON.stringify", () => {
     const cache = open(server.port, { password: 'hunter2' })
     for (const each of [cache, cache.transaction(), new CacheClient({ password: 'hunter2' })]) {
       expect(inspect(each, { depth: 20 }) + JSON.stringify(each)).not.toContain('hunter2')
     }
   })
 
-  it('shares namespaces and statistics among views, and one signal among many calls', async () => {
+  it("shares data and statistics with a with() view, whose signal aborts all of the view's calls", async () => {
     const warn = vi.spyOn(process, 'emitWarning')
     const cache = open()
     const controller = new AbortController()
@@ -76,7 +76,7 @@ describe.runIf(requireRedis())('a cache on real servers', () => {
     expect(await cache.namespace('users').get('k1')).toBe(1)
   })
 
-  it('takes the signal of another realm, such as that of jsdom', async () => {
+  it('accepts an AbortSignal from another realm, such as jsdom', async () => {
     const signal = Object.assign(new EventTarget(), { aborted: false, throwIfAborted: () => undefined })
     expect(
       await open()
@@ -85,7 +85,7 @@ describe.runIf(requireRedis())('a cache on real servers', () => {
     ).toBe(undefined)
   })
 
-  it('may have a subclass that overrides any call: the others do not go through it', async () => {
+  it('lets a subclass override get and entries in terms of other methods without recursing', async () => {
     class Overriding extends DistributedCache<number> {
       override get(key: string): Promise<any> {
         return this.getOrThrow(key)
@@ -102,7 +102,7 @@ describe.runIf(requireRedis())('a cache on real servers', () => {
     expect(seen).toEqual([1, ['k', 1], 'k'])
   })
 
-  it('tells a load that requests its own key, also through others, instead of waiting for ever', async () => {
+  it('rejects with CYCLE instead of deadlocking if a loader requests its own key, even indirectly', async () => {
     const cache = open()
     const cycle = { code: 'CYCLE' }
     await expect(cache.getOrSet('a', () => cache.getOrSet('a', () => 1))).rejects.toMatchObject(cycle)
@@ -111,7 +111,7 @@ describe.runIf(requireRedis())('a cache on real servers', () => {
     expect(await cache.getOrSet('a', () => cache.getOrSet('b', () => 1))).toBe(1)
   })
 
-  it('keeps values beyond a TTL that is renewed as long as beyond the first one', async () => {
+  it("keeps an entry's stale window after a touch or an increment", async () => {
     const cache = open()
     const renewals = [
       () => cache.touch('k', 60),
@@ -125,13 +125,13 @@ describe.runIf(requireRedis())('a cache on real servers', () => {
     }
   })
 
-  it('stores values that stay available for ever as stale ones', async () => {
+  it('stores a value with an infinite staleIfError window', async () => {
     const cache = open()
     await cache.getOrSet('a', () => 1, { staleIfError: Number.POSITIVE_INFINITY })
     expect([cache.errors, await cache.get('a')]).toEqual([[], 1])
   })
 
-  it('counts no error where an embedded node gets large values', async () => {
+  it('stores a large value on a CacheNode without recording a server error', async () => {
     const node = new CacheNode({ port: 0 })
     await node.start()
     const cache = open(node.port)
@@ -142,7 +142,7 @@ describe.runIf(requireRedis())('a cache on real servers', () => {
     await node.stop()
   })
 
-  it('moves large values to their keys, and sends them whole where the server forbids that', async () => {
+  it('writes large values through a temporary key, or directly if the server forbids RENAME', async () => {
     const cache = open()
     const moved = async () => Number(/cmdstat_rename:calls=(\d+)/.exec(await redis.info('commandstats'))?.[1] ?? 0)
     const before = await moved()
@@ -172,7 +172,7 @@ describe.runIf(requireRedis())('a cache on real servers', () => {
     expect(await moved()).toBe(before + 3)
   })
 
-  it('reports that another client uses other nodes', async () => {
+  it('emits OTHER_NODES if another client uses a different server list, but not for a host alias', async () => {
     const second = await startRedisServer()
     const [one, two] = [open(), open(server.port, { nodes: [`127.0.0.1:${server.port}`, `127.0.0.1:${second.port}`] })]
     await one.set('k', 1)
@@ -186,7 +186,7 @@ describe.runIf(requireRedis())('a cache on real servers', () => {
     expect(alike.errors).toEqual([])
   })
 
-  it('fails only for the key with a value of another application, and replaces it by a load', async () => {
+  it("skips another application's value in keys, rejects it in get, and replaces it in getOrSet", async () => {
     const cache = open()
     await cache.setMany({ a: 1, b: 2 })
     await redis.set(`test${namespaces}:text`, 'foreign')

@@ -4,7 +4,7 @@ import { DistributedCache } from './distributed-cache.js'
 
 afterEach(() => void vi.useRealTimers())
 
-it('a cache and its node work under fake timers, which move TTLs, and after them', async () => {
+it('a cache and a CacheNode expire entries under fake timers, and keep working with real timers', async () => {
   await using node = new CacheNode({ port: 0 })
   await node.start()
   await using cache = new DistributedCache<number>({ nodes: [node.address] })

@@ -1,4 +1,4 @@
-/** `DistributedCache` against `TTLCache`: moving from one to the other changes the constructor and nothing else. */
+/** Compares `DistributedCache` with `TTLCache`. Switching between them should change only the constructor. */
 import { type Cache, TTLCache } from '@mtaio/core'
 import { afterAll, beforeAll, it } from 'vitest'
 import { expectAlike } from '../../../../core/test-support/cache-calls.js'
@@ -9,7 +9,10 @@ const node = new CacheNode({ port: 0 })
 beforeAll(() => node.start())
 afterAll(() => node.stop())
 
-/** `getOrSetMany` rejects with its first key that fails. Here it waits until the others are stored, as a local cache has them then. */
+/**
+ * `getOrSetMany` rejects as soon as one key fails. This wrapper waits until the other keys are stored, to match a local
+ * cache.
+ */
 function settling(cache: Cache): Cache {
   const [getOrSetMany, namespace] = [cache.getOrSetMany.bind(cache), cache.namespace.bind(cache)]
   return Object.assign(cache, {
@@ -22,7 +25,7 @@ function settling(cache: Cache): Cache {
   })
 }
 
-it.each([false, true])('answers whatever a TTLCache does, to any calls; near cache: %s', (nearCache) => {
+it.each([false, true])('returns the same results as a TTLCache for random operations (near cache: %s)', (nearCache) => {
   let namespaces = 0
   return expectAlike(
     ([clock, local]) => [
@@ -31,7 +34,7 @@ it.each([false, true])('answers whatever a TTLCache does, to any calls; near cac
       ),
       new TTLCache({ clock: local }),
     ],
-    // A cluster does not know how many entries a tag deletes.
+    // A distributed cache doesn't know how many entries a tag invalidation deletes.
     ['hits', 'misses', 'sets', 'loads', 'staleHits'],
     1_000,
   )

@@ -48,7 +48,7 @@ const anyRecords = fc
   })
   .map((parts) => ({ ...parts, bytes: encodeRecord(parts.entry, parts.version, parts.place) }))
 
-/** In the middle of a larger buffer, as a reply is. */
+/** Places the bytes in the middle of a larger buffer, like a real reply. */
 const received = (bytes: Uint8Array) =>
   Buffer.concat([Buffer.alloc(5, 0xff), bytes, Buffer.alloc(5, 0xff)]).subarray(5, -5)
 
@@ -61,8 +61,8 @@ function isRefused(bytes: Uint8Array, key: string): boolean {
   }
 }
 
-describe('a record', () => {
-  it('law: decodes to the entry, the version and the owner that it was made of', () => {
+describe('an encoded record', () => {
+  it('decodes to its original entry, version, and owner', () => {
     fc.assert(
       fc.property(anyRecords, ({ entry, version, place, bytes }) => {
         const expected = { ...entry, version, owner: place.owner, format: 2, isTombstone: false, hasPayload: true }
@@ -72,7 +72,7 @@ describe('a record', () => {
     )
   })
 
-  it('has the bytes that the format states, which servers hold and later releases must read', () => {
+  it('matches the documented byte layout, which later releases must be able to read', () => {
     const entry = entryWith({
       compressed: true,
       expiresAt: NOW + MINUTE,
@@ -93,7 +93,7 @@ describe('a record', () => {
     expect(Buffer.from(encodeRecord(entry, at(0), PLACE)).toString('hex')).toBe(fields.join('').replaceAll(' ', ''))
   })
 
-  it('law: is refused when it is cut off anywhere, has a byte more, or is under another key', () => {
+  it("is rejected if it's truncated, has an extra byte, or is read under another key", () => {
     fc.assert(
       fc.property(anyRecords, fc.nat(255), ({ bytes, place: { key } }, more) => {
         const lengths = [...bytes.keys()]
@@ -104,7 +104,7 @@ describe('a record', () => {
     )
   })
 
-  it('law: is refused when any bit is flipped, but for those of the stamps, which the server fills in', () => {
+  it('is rejected if any bit is flipped, except in the stamps that the server fills in', () => {
     fc.assert(
       fc.property(anyRecords, ({ bytes, place }) => {
         const bits = Array.from({ length: 8 * bytes.length }, (_, bit) => bit)
@@ -115,7 +115,7 @@ describe('a record', () => {
     )
   })
 
-  it('has an empty stamp for each namespace and tag', () => {
+  it('reserves a zeroed stamp field for each namespace and tag', () => {
     const bytes = encodeRecord(entryWith({ tags: ['a'] }), at(0), { ...PLACE, depth: 2 })
     putWord(bytes, STAMPS_AT + 8, 0xfedc_ba98)
     expect([0, 1, 2].map((index) => stampIn(bytes, index))).toEqual([0, 0, 0xfedc_ba98])
@@ -126,13 +126,13 @@ describe('a record', () => {
     [1, MINUTE],
     [MINUTE + 1, 2 * MINUTE],
     [FOREVER, 0xffff * MINUTE],
-  ])('keeps a stale time of %d ms in whole minutes, up to 45 days', (staleFor, kept) => {
+  ])('rounds a stale window of %d ms up to whole minutes, capped at 45 days', (staleFor, kept) => {
     const entry = entryWith({ expiresAt: NOW, staleFor })
     expect(decodeRecord(encodeRecord(entry, at(0), PLACE), PLACE.key).staleFor).toBe(kept)
     expect(keptUntil(entry)).toBe(NOW + kept)
   })
 
-  it('holds 1,000 tags and texts of 65,535 bytes, and names the limit for more', () => {
+  it('allows up to 1,000 tags and 65,535 bytes per tag or fingerprint, and throws beyond that', () => {
     const tags = Array.from({ length: 1000 }, (_, i) => `t${i}`)
     const longest = `${'é'.repeat(32_767)}x`
     const encode = (fields: Partial<StoredEntry>) => encodeRecord(entryWith(fields), at(0), PLACE)
@@ -147,7 +147,7 @@ describe('a record', () => {
     expect(() => encode({ fingerprint: `${longest}x` })).toThrow(/the fingerprint .* at most 65535/)
   })
 
-  it('says what other bytes are, with key and node', () => {
+  it("has distinct decoding errors for corruption, another application's data, and a newer format", () => {
     const bytes = encodeRecord(entryWith(), at(0), PLACE)
     const decode = (other: Uint8Array) => () => decodeRecord(other, PLACE.key, 'n1:1')
     expect(decode(bytes.subarray(0, -1))).toThrow(/"c:k" on n1:1 is damaged/)
@@ -157,11 +157,11 @@ describe('a record', () => {
   })
 })
 
-describe('the head of a record', () => {
-  /** A plain number is read whole. */
+describe("a record's header", () => {
+  /** Excludes plain numbers, which are always read in full. */
   const records = anyRecords.filter(({ bytes, entry }) => bytes[1] !== 0x40 || entry.tags.length > 0)
 
-  it('law: is not decoded when any bit is flipped, but for those of the stamps', () => {
+  it('fails to decode if any bit outside the stamps is flipped', () => {
     fc.assert(
       fc.property(records, ({ bytes, entry, place }) => {
         const isAccepted = (bit: number) => {
@@ -178,7 +178,7 @@ describe('the head of a record', () => {
     )
   })
 
-  it('law: has all but the payload, and is not decoded from fewer bytes', () => {
+  it('contains every field except the payload, and fails to decode if truncated', () => {
     fc.assert(
       fc.property(records, ({ entry, version, place, bytes }) => {
         const headLength = bytes.length - entry.payload.length
@@ -190,7 +190,7 @@ describe('the head of a record', () => {
     )
   })
 
-  /** The record after a `touch`, which knows only its head. */
+  /** Returns the record after a `touch`, which reads only the header. */
   function touched(bytes: Uint8Array, key: string, lifetime: Partial<StoredEntry>, depth: number): Uint8Array {
     const head = decodeHeader(bytes, key)!
     const copy = Uint8Array.from(bytes)
@@ -198,7 +198,7 @@ describe('the head of a record', () => {
     return copy
   }
 
-  it('law: can be replaced alone, also by one that no longer slides', () => {
+  it('can be replaced without rewriting the payload, even to remove a sliding TTL', () => {
     fc.assert(
       fc.property(records, end, ({ entry, place: { key, depth }, bytes }, expiresAt) => {
         const lifetime = { expiresAt, sliding: undefined }
@@ -209,7 +209,7 @@ describe('the head of a record', () => {
     )
   })
 
-  it('does not make a damaged payload valid when it is replaced', () => {
+  it("doesn't hide a corrupted payload when it's replaced", () => {
     const bytes = encodeRecord(entryWith({ tags: ['tag'] }), at(0), PLACE)
     const damaged = flipped(bytes, 8 * (bytes.length - 1))
     expect(isRefused(touched(damaged, PLACE.key, { expiresAt: NOW }, 1), PLACE.key)).toBe(true)
@@ -223,7 +223,7 @@ describe('a tombstone', () => {
     expect(decodeRecord(bytes, PLACE.key)).toMatchObject({ isTombstone: true, version: at(3) })
   })
 
-  it('is a gap if it stands for a missed write, or has no time', () => {
+  it('is treated as a gap in the history, not a delete, if it marks a missed write or has no version', () => {
     const encoded = [
       encodeRecord(GAP, at(0), PLACE),
       encodeRecord(DELETION, NO_VERSION, PLACE),

@@ -17,7 +17,7 @@ describe('murmur3', () => {
     [[0, 0, 0], 0, 0x85f0b427],
     [[0, 0], 0, 0x30f4c306],
     [[0], 0, 0x514e28b7],
-  ])('gives the published value of bytes %j under seed %i', (bytes, seed, hash) => {
+  ])('matches the published test vector for bytes %j with seed %i', (bytes, seed, hash) => {
     expect(murmur3(String.fromCharCode(...bytes), seed, true)).toBe(hash)
   })
 
@@ -30,11 +30,11 @@ describe('murmur3', () => {
     ['Hello, world!', 0x24884cba],
     ['The quick brown fox jumps over the lazy dog', 0x2fa826cd],
     ['ππππππππ', 0xd58063c1],
-  ])('gives the published value of the text %j', (text, hash) => {
+  ])('matches the published test vector for the string %j', (text, hash) => {
     expect(murmur3(text, 0x9747b28c)).toBe(hash)
   })
 
-  it('hashes text as the UTF-8 bytes that TextEncoder gives, lone surrogates included', () => {
+  it('hashes a string like its TextEncoder bytes, even with lone surrogates', () => {
     const units = fc.array(
       fc.oneof(
         fc.integer({ min: 0, max: 0x7f }),
@@ -53,7 +53,7 @@ describe('murmur3', () => {
     )
   })
 
-  it('finalises distinct inputs to distinct outputs', () => {
+  it('has a finalizer that maps distinct inputs to distinct outputs', () => {
     fc.assert(
       fc.property(fc.integer(), fc.integer(), (a, b) => {
         expect(finalise(a) === finalise(b)).toBe(a === b)

@@ -16,14 +16,14 @@ import {
 } from './keys.js'
 import { SLOT_COUNT, slotOf } from './slot.js'
 
-/** What the names on the servers are made of, and what patterns and hash tags are. */
+/** Fragments of Redis key names, glob patterns, and hash tags. */
 const PIECES = [
   ...['/', '//', ':', '#', '#//', '+', '{', '}', '{0}', '*', '?', '[', ']', '[a]', '\\', '^', '-', '\n', 'a', 'é'],
   ...['space', 'spare', 'tag', 'tag-deleted', 'clear', 'loading', 'commit', 'prefixes', 'format', 'nodes', 'unused'],
 ]
 const textWithout = (forbidden: RegExp) =>
   fc.string({ unit: fc.constantFrom(...PIECES.filter((piece) => !forbidden.test(piece))), minLength: 1, maxLength: 3 })
-/** Keys and tags are any text. */
+/** Keys and tags can be any string. */
 const text = textWithout(/^$/)
 const path = fc.array(textWithout(/[/:]/), { maxLength: 2 })
 const root = textWithout(/\//)
@@ -31,7 +31,7 @@ const spaces = fc.tuple(root, path).map(([name, names]) => new KeySpace(name, na
 
 const matches = (pattern: string, key: string) => matchesGlob(Buffer.from(pattern), Buffer.from(key))
 
-/** The keys that a namespace uses for itself, by their kind. */
+/** Returns a namespace's internal keys, by kind. */
 function ownKeysOf(space: KeySpace): Record<string, string> {
   const [marker, slotted] = [space.markers.at(-1)!, space.markersIn(0).at(-1)!]
   const unused = { unused: unusedKeyBeside(marker), unusedInSlot: unusedKeyBeside(slotted) }
@@ -45,7 +45,7 @@ function ownKeysOf(space: KeySpace): Record<string, string> {
   }
 }
 
-/** Those that it has for a key or a tag. */
+/** Returns the Redis keys that a namespace uses for one key or tag. */
 function keysFor(space: KeySpace, name: string): Record<string, string> {
   return {
     entry: space.keyOf(name),
@@ -60,8 +60,8 @@ function keysFor(space: KeySpace, name: string): Record<string, string> {
   }
 }
 
-describe('the keys of a cache', () => {
-  it('are those that servers hold and later releases must read', () => {
+describe("a cache's Redis key names", () => {
+  it('match the stored format, which later releases must be able to read', () => {
     const space = new KeySpace('mtaio', ['sessions'])
     expect({ ...ownKeysOf(space), ...keysFor(space, 'user:7') }).toMatchInlineSnapshot(`
       {
@@ -85,7 +85,7 @@ describe('the keys of a cache', () => {
     `)
   })
 
-  it('law: no two things have one key, whatever their keys, tags and namespaces are named', () => {
+  it("never collide and always start with the cache's name, for any key, tag, or namespace", () => {
     const many = { minLength: 10, maxLength: 10 }
     fc.assert(
       fc.property(root, fc.array(path, many), fc.array(text, many), (cache, paths, names) => {
@@ -109,7 +109,7 @@ describe('the keys of a cache', () => {
     )
   })
 
-  it('law: entries and signals are parsed to what they stand for, and no other key is', () => {
+  it('can be parsed back for entries and invalidation signals, but not for other internal keys', () => {
     fc.assert(
       fc.property(spaces, text, (space, name) => {
         const path = space.names.join('/')
@@ -131,7 +131,7 @@ describe('the keys of a cache', () => {
     )
   })
 
-  it('are not taken for those of a cache whose name begins alike', () => {
+  it("aren't confused with those of a cache whose name has the same prefix", () => {
     const [shop, other] = [new KeySpace('shop'), new KeySpace('shop2')]
     for (const key of Object.values({ ...ownKeysOf(other), ...keysFor(other, 'k') })) {
       expect([parseKey('shop', key), shop.nameOf(key)]).toEqual([undefined, undefined])
@@ -139,19 +139,19 @@ describe('the keys of a cache', () => {
     }
   })
 
-  it('have another owner where those of two caches overlap', () => {
+  it("can coincide for the caches 'shop' and 'shop:prod', but their owner IDs differ", () => {
     const [shop, prod] = [new KeySpace('shop'), new KeySpace('shop:prod')]
     expect(shop.keyOf('prod:k')).toBe(prod.keyOf('k'))
     expect(shop.owner).not.toBe(prod.owner)
   })
 
-  it('differ for the large records of a transaction, which have one version', () => {
+  it('are distinct for the temporary keys of two large records with the same version', () => {
     expect(temporaryKeyFor('c', 'c:a', at(1))).not.toBe(temporaryKeyFor('c', 'c:b', at(1)))
   })
 })
 
 describe('a namespace', () => {
-  /** Two namespaces of one cache, of which the second is often within the first, or is named almost alike. */
+  /** Two namespaces in one cache. The second is often nested in the first, or has a similar name. */
   const pairs = fc.tuple(spaces, path, fc.constantFrom('within', 'alike', 'any')).map(([space, more, how]) => {
     const { root, names } = space
     const alike = [...names.slice(0, -1), [...names.slice(-1), ...more, 'a'].join('')]
@@ -159,7 +159,7 @@ describe('a namespace', () => {
     return { space, other, isWithin: names.every((name, i) => other.names[i] === name) }
   })
 
-  it('law: contains its own entries and markers and those of the namespaces within it, and no others', () => {
+  it('recognizes only its own entry and marker keys and those of its nested namespaces', () => {
     fc.assert(
       fc.property(pairs, text, ({ space, other, isWithin }, name) => {
         const keys = { ...ownKeysOf(other), ...keysFor(other, name) }
@@ -175,7 +175,7 @@ describe('a namespace', () => {
     )
   })
 
-  it('law: its pattern for a prefix matches the entries that start with it, and takes glob characters as text', () => {
+  it('builds a SCAN pattern that matches only its entries with a prefix, escaping glob characters', () => {
     fc.assert(
       fc.property(pairs, text, text, fc.boolean(), ({ space, other }, prefix, rest, isPrefixed) => {
         const name = isPrefixed ? prefix + rest : rest
@@ -192,13 +192,13 @@ describe('a namespace', () => {
 describe('in a Redis Cluster', () => {
   const plainSpaces = fc.tuple(textWithout(/[/{]/), path).map(([name, names]) => new KeySpace(name, names))
 
-  it('a namespace has a marker in each slot', () => {
+  it('a namespace has a marker key in every hash slot', () => {
     const space = new KeySpace('c')
     const slots = Array.from({ length: SLOT_COUNT }, (_, slot) => slot)
     expect(slots.filter((slot) => slotOf(space.markersIn(slot)[0]!) !== slot)).toEqual([])
   })
 
-  it('law: the keys of one script share a slot, whatever braces the names have', () => {
+  it('all keys in one script call share a slot, even if their names contain braces', () => {
     const hashTagged = path.map((names) => new KeySpace('{shop}', names))
     fc.assert(
       fc.property(fc.oneof(plainSpaces, hashTagged), text, (space, name) => {
@@ -215,7 +215,7 @@ describe('in a Redis Cluster', () => {
     )
   })
 
-  it('the markers of tags are spread over the shards, also where the tags share a hash tag', () => {
+  it('tag markers are spread across shards, even if the tags share a hash tag', () => {
     const shards = [0, 0, 0, 0]
     const space = new KeySpace('c')
     for (let i = 0; i < 1000; i++)

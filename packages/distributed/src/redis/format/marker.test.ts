@@ -29,8 +29,8 @@ const markers: fc.Arbitrary<Marker> = fc.record({
   expirations: fc.array(fc.record({ instant: number, at: number }), { maxLength: MAX_EXPIRATIONS }),
 })
 
-describe('a marker', () => {
-  it('law: decodes to what it was made of, also within a larger buffer', () => {
+describe('a namespace or tag marker', () => {
+  it('decodes to its original fields, even from the middle of a larger buffer', () => {
     fc.assert(
       fc.property(markers, (marker) => {
         const chunk = Uint8Array.of(0xff, ...encodeMarker(marker), 0xff)
@@ -40,7 +40,7 @@ describe('a marker', () => {
     )
   })
 
-  it('law: counts as lost when any bit is flipped, or when it is cut off anywhere', () => {
+  it("decodes as missing if it's truncated or any bit is flipped", () => {
     fc.assert(
       fc.property(markers, (marker) => {
         const bytes = encodeMarker(marker)
@@ -52,11 +52,11 @@ describe('a marker', () => {
     )
   })
 
-  it('counts as lost when zeros were added, which change no XOR', () => {
+  it('decodes as missing if zeros are appended, even though its XOR checksum still matches', () => {
     expect(decodeMarker(Uint8Array.of(...encodeMarker(markerWith()), ...new Uint8Array(16)))).toBeNull()
   })
 
-  it('is not found in nothing, in zeros, in text or in a record of its length', () => {
+  it('decodes as missing from null, zeros, text, or a record of the same length', () => {
     const record = encodeRecord(entryWith({ payload: new Uint8Array(37) }), at(0), { key: 'k', owner: 0, depth: 1 })
     expect(record).toHaveLength(MARKER_BYTES)
     for (const bytes of [null, new Uint8Array(MARKER_BYTES), Buffer.alloc(MARKER_BYTES, 'text'), record]) {
@@ -65,12 +65,12 @@ describe('a marker', () => {
   })
 })
 
-describe('a list of expirations', () => {
+describe("a marker's bounded list of expireByTag times", () => {
   const listOf = (times: readonly number[], start: readonly Expiration[] = []) =>
     times.reduce((list, at, i) => withExpiration(list, { instant: 100 + i, at }), start)
   const staleSinceOf = (list: readonly Expiration[], i: number) => list.find(({ instant }) => instant >= 100 + i)!.at
 
-  it('law: never makes a value younger, and keeps the first time', () => {
+  it('never moves a time later when merging items, and keeps the first time exact', () => {
     fc.assert(
       fc.property(fc.array(fc.nat(1_000_000), { minLength: 1, maxLength: 50 }), (numbers) => {
         const times = numbers.map((each) => each + 1).sort((a, b) => a - b)
@@ -82,7 +82,7 @@ describe('a list of expirations', () => {
     )
   })
 
-  it('keeps recent times more exactly than old ones', () => {
+  it('keeps recent times more precisely than old ones', () => {
     const times = Array.from({ length: 1440 }, (_, minute) => 60_000 * (minute + 1))
     const list = listOf(times)
     const [now] = times.slice(-1)
@@ -90,7 +90,7 @@ describe('a list of expirations', () => {
     expect(Math.max(...ratios)).toBeLessThan(10)
   })
 
-  it('does not trust the first time of a full list', () => {
+  it('resets its oldest time to 0 when an item is added to a full list', () => {
     const full = Array.from({ length: MAX_EXPIRATIONS }, (_, i) => ({ instant: i + 1, at: 1000 + i }))
     expect(listOf([2000], full)[0].at).toBe(0)
   })

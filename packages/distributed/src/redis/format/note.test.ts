@@ -26,8 +26,8 @@ const noteOf = (more: Partial<MissedWriteNote> = {}): MissedWriteNote => ({
 const add = (stored: readonly MissedWriteNote[], note: MissedWriteNote, now = NOW) =>
   withNote(stored, note, now, () => 99)
 
-describe('the notes of a key', () => {
-  it('keep the latest revision of each writer, and a receipt wins over the note that it settles', () => {
+describe('missed-write notes stored under one key', () => {
+  it("keep each writer's latest revision, and prefer a resolved note to the one that it resolves", () => {
     const [note, renewal] = [noteOf(), noteOf({ at: NOW + 1 })]
     const receipt = createResolvedNote(note, NOW)
     expect(add([note], receipt)).toEqual([receipt])
@@ -36,12 +36,12 @@ describe('the notes of a key', () => {
     expect(add([renewal], receipt)).toBeUndefined()
   })
 
-  it('drop old receipts, and no note', () => {
+  it("are dropped with age only if they're resolved", () => {
     const [old, other] = [noteOf({ writer: 2 }), noteOf({ writer: 3 })]
     expect(add([createResolvedNote(noteOf(), NOW), old], other, NOW + RESOLVED_NOTE_TTL + 1)).toEqual([old, other])
   })
 
-  it('law: stay few however many writers exit, and stand for all that those have missed', () => {
+  it('merge into at most eight that cover every missed write, however many writers exit', () => {
     const servers = fc.subarray(['a', 'b', 'c'], { minLength: 1 })
     fc.assert(
       fc.property(fc.array(servers, { maxLength: 200, size: 'max' }), (sets) => {
@@ -60,11 +60,11 @@ describe('the notes of a key', () => {
     )
   })
 
-  it('are merged under a writer that has the same key', () => {
+  it("use a writer ID that maps to the same key when they're merged", () => {
     for (const random of [0, 0.3, 0.999]) expect(noteKeyOf('c', writerBeside(77, random))).toBe(noteKeyOf('c', 77))
   })
 
-  it('leave out what is damaged', () => {
+  it('are skipped when malformed', () => {
     expect(notesIn([null, 7, { servers: 'a' }, { ...noteOf(), until: 'x' }, noteOf()]).map(isResolvedNote)).toEqual([
       false,
     ])
@@ -72,7 +72,7 @@ describe('the notes of a key', () => {
   })
 })
 
-describe('a note that names the server a', () => {
+describe('given a note that server a missed writes', () => {
   const LATER = NOW + MIN_RECORD_RETENTION
   const onlyOnA: ReadSummary = { writtenAt: 1, holders: ['a'], answered: ['a', 'b'], isQuorum: false, isDenied: false }
 
@@ -85,7 +85,7 @@ describe('a note that names the server a', () => {
     ['was written after the missed changes', false, { isAbandoned: true }, { writtenAt: NOW + 1 }, 2 * LATER],
     ['a alone was asked for, while the writer runs', false, {}, { answered: ['a'] }, LATER],
     ['a alone was asked for, after the writer has exited', true, { isAbandoned: true }, { answered: ['a'] }, NOW],
-  ])('on a value that %s: doubt is %s', (_, expected, note, testimony, now) => {
+  ])('a value that %s (possibly stale: %s)', (_, expected, note, testimony, now) => {
     expect(mayBeStaleGivenNote(noteOf(note), { ...onlyOnA, ...testimony }, now)).toBe(expected)
   })
 })

@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { encodePrefix, MAX_PREFIX_ITEMS, PrefixLog } from './prefix-log.js'
 
-/** The log of these calls, which are numbered from `first` on. */
+/** Builds the log for these `deleteByPrefix` calls, numbered starting at `first`. */
 function logOf(prefixes: readonly string[], first = 1): Uint8Array {
   const items = prefixes.map((prefix, i) => {
     const number = Buffer.alloc(8)
@@ -12,8 +12,8 @@ function logOf(prefixes: readonly string[], first = 1): Uint8Array {
   return Buffer.concat(items)
 }
 
-describe('the log of prefixes', () => {
-  it('law: names the last call whose prefix a key starts with, as a search of the list does', () => {
+describe('the deleteByPrefix log', () => {
+  it('finds the latest call whose prefix matches a key', () => {
     const text = (maxLength: number) => fc.string({ unit: fc.constantFrom('a', 'b', ':', '😀'), maxLength })
     fc.assert(
       fc.property(fc.array(text(3), { maxLength: 20 }), text(5), (prefixes, name) => {
@@ -29,16 +29,16 @@ describe('the log of prefixes', () => {
     ['lacks the latest call', logOf(['x'], 4)],
     ['is cut off within the latest call', logOf(['x', 'y'], 4).subarray(0, -1)],
     ['was replaced by other bytes', Buffer.alloc(32, 'text')],
-  ])('takes every key for deleted by the latest call if it %s', (_, bytes) => {
+  ])('treats every key as deleted by the latest call if the log %s', (_, bytes) => {
     expect(new PrefixLog(bytes, 5).lastDeletionOf('key')).toBe(5)
   })
 
-  it('counts calls that are later than the marker that was read', () => {
+  it('includes calls that were logged after the namespace marker was read', () => {
     const log = new PrefixLog(logOf(['a', 'b']), 1)
     expect(['a1', 'b1', 'c1'].map((name) => log.lastDeletionOf(name))).toEqual([1, 2, 0])
   })
 
-  it('takes every key for deleted by the calls that a full log has dropped', () => {
+  it('assumes that calls dropped from a full log deleted every key', () => {
     const prefixes = Array.from({ length: MAX_PREFIX_ITEMS }, (_, i) => `p${i}:`)
     const log = new PrefixLog(logOf(prefixes, 100), 100 + MAX_PREFIX_ITEMS - 1)
     expect(['other', 'p7:key'].map((name) => log.lastDeletionOf(name))).toEqual([100, 107])

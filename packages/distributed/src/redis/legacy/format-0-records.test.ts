@@ -14,8 +14,8 @@ const value = fc.anything({
 })
 const payloadOf = (number: number, payload: Uint8Array) => ({ codec: number, compressed: false, payload })
 
-describe('the format of a payload', () => {
-  it('law: nothing that is written today looks like format 0, and a map after it does', async () => {
+describe("detecting a payload's storage format", () => {
+  it('never reports a current payload as format 0, unless a MessagePack map is appended', async () => {
     await fc.assert(
       fc.asyncProperty(value, fc.uint8Array({ maxLength: 300 }), fc.nat(70_000), async (any, bytes, length) => {
         const encoded = codec.encode('key', [any, Buffer.from(bytes), '\u0081'.repeat(length), 0x81, -0x7f7f])
@@ -36,7 +36,7 @@ describe('the format of a payload', () => {
     ['123', 'format-1'],
     ['text', 'format-1'],
     ['', 'format-1'],
-  ])('%j under the codec 3 is %s', (text, kind) => {
+  ])('classifies %j with codec ID 3 as %s', (text, kind) => {
     expect(kindOf(payloadOf(BUFFER, Buffer.from(text)), true)).toBe(kind)
   })
 })
@@ -45,6 +45,6 @@ it.each([
   [0, 0],
   [15, 15],
   [47, 240],
-])('the coarse stale time %i of format 0 is %i seconds', (code, seconds) => {
+])('decodes the format 0 stale window code %i as %i seconds', (code, seconds) => {
   expect(format0StaleFor(Uint8Array.of(...new Uint8Array(16), code))).toBe(seconds * 1000)
 })

@@ -7,7 +7,7 @@ import { decodeFormat0Value } from './format-0-values.js'
 const written = payloadsOfFormat(0)
 const utf8 = (text: string) => new TextEncoder().encode(text)
 
-/** Overwrites the payload afterwards, as the network does. */
+/** Decodes a recorded value, then overwrites its payload, as happens when a network buffer is reused. */
 function read(name: string): any {
   const payload = Buffer.from(written[name].payload)
   const found = decodeFormat0Value('key', { ...written[name], payload })
@@ -15,33 +15,36 @@ function read(name: string): any {
   return found.kind === 'value' ? found.value : found
 }
 
-describe('the values of format 0', () => {
-  it.each(Object.entries(sampleValues()))('are read: %s', (name, value) => {
+describe('decoding values stored in format 0', () => {
+  it.each(Object.entries(sampleValues()))('restores the recorded value: %s', (name, value) => {
     expect(read(name)).toStrictEqual(value)
   })
 
-  it('are read from JSON', () => {
+  it('restores a JSON value', () => {
     expect(read('json')).toStrictEqual({ at: '1970-01-01T00:00:00.000Z', text: '\ufeffé' })
   })
 
-  it.each(['deflate msgpack', 'deflate json', 'brotli msgpack', 'brotli json'])('are read from %s', (name) => {
-    expect(written[name].compressed).toBe(true)
-    expect(read(name)).toStrictEqual(COMPRESSIBLE)
-  })
+  it.each(['deflate msgpack', 'deflate json', 'brotli msgpack', 'brotli json'])(
+    'restores a compressed value: %s',
+    (name) => {
+      expect(written[name].compressed).toBe(true)
+      expect(read(name)).toStrictEqual(COMPRESSIBLE)
+    },
+  )
 
-  it('are bytes where a codec of the user wrote them', () => {
+  it('returns the raw bytes of a value that a custom codec wrote', () => {
     expect(read('custom')).toStrictEqual({ kind: 'custom', codecId: 9, bytes: utf8('{"a":1}') })
     for (const name of ['deflate custom', 'brotli custom']) {
       expect(read(name)).toStrictEqual({ kind: 'custom', codecId: 15, bytes: utf8(JSON.stringify(COMPRESSIBLE)) })
     }
   })
 
-  it('have Buffers as Uint8Arrays, instances as plain objects, and other errors by their name', () => {
+  it('returns Buffers as Uint8Arrays, instances as plain objects, and custom errors as named Errors', () => {
     const notFound = Object.assign(new Error('gone'), { name: 'NotFound' })
     expect(read('converted')).toStrictEqual([new Uint8Array([97]), { cents: 5 }, notFound, 2n ** 100n])
   })
 
-  it('may contain themselves', () => {
+  it('restores circular references', () => {
     const value = read('cycles')
     expect(value.self).toBe(value)
     expect(value.list[0]).toBe(value.list)
@@ -50,7 +53,7 @@ describe('the values of format 0', () => {
   })
 })
 
-describe('bytes that format 0 never wrote', () => {
+describe('decoding malformed format 0 payloads', () => {
   const id = [0xd6, 0x69, 0, 0, 0, 1]
   const deflated = [...written['deflate json'].payload.subarray(5)]
 
@@ -64,13 +67,13 @@ describe('bytes that format 0 never wrote', () => {
     ['a reference to nothing', 2, false, [0xd6, 0x70, 0, 0, 0, 1], /leads nowhere/],
     ['ids without end', 2, false, new Array(10_000).fill(id).flat(), /deep/],
     ['a map of four billions', 2, false, [0xdf, 0xff, 0xff, 0xff, 0xff], /cut short/],
-  ])('are refused: %s', (_name, codec, compressed, bytes, message) => {
+  ])('rejects %s', (_name, codec, compressed, bytes, message) => {
     const decoding = () => decodeFormat0Value('key', { codec, compressed, payload: Uint8Array.from(bytes) })
     expect(decoding).toThrow(CacheSerializationError)
     expect(decoding).toThrow(message)
   })
 
-  it('law: any change of valid bytes is refused or decoded, and leaves nothing behind', () => {
+  it('throws only CacheSerializationError for random corruption, and never pollutes Object.prototype', () => {
     const changes = fc.array(fc.tuple(fc.nat(), fc.nat(255)), { minLength: 1, maxLength: 4 })
     fc.assert(
       fc.property(fc.constantFrom(...Object.values(written)), changes, (encoded, changed) => {

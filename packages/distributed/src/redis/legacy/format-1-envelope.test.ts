@@ -41,7 +41,7 @@ const plain: WireRecord = {
   payload: Uint8Array.of(0xaa, 0xbb),
 }
 
-/** What decoding throws; fails the test when it throws nothing. */
+/** Returns the error that decoding throws, and fails the test if there isn't one. */
 function refusal(bytes: Uint8Array): CacheSerializationError {
   try {
     decodeEnvelope(bytes, 'k', 'host:1')
@@ -52,7 +52,7 @@ function refusal(bytes: Uint8Array): CacheSerializationError {
   throw new Error(`decoded ${bytes.length} bytes that are no envelope`)
 }
 
-/** Gives hand-made bytes a right checksum, so that what is refused is refused for its own sake. */
+/** Appends a valid checksum to handcrafted bytes, so that the checksum isn't the reason they're rejected. */
 function sealed(...body: number[]): Uint8Array {
   const bytes = Uint8Array.from([...body, 0, 0, 0, 0])
   new DataView(bytes.buffer).setUint32(body.length, crc32(bytes, checksumSeed('k'), body.length))
@@ -61,8 +61,8 @@ function sealed(...body: number[]): Uint8Array {
 
 const head = (flags: number) => [1, flags, ...Array<number>(22).fill(0)]
 
-describe('an envelope', () => {
-  it('lies on the wire as the layout says', () => {
+describe('a format 1 record envelope', () => {
+  it('matches the documented byte layout', () => {
     const bytes = encodeEnvelope({ ...plain, compressed: true, codec: 9, grace: 0x1303, tags: ['ab', 'é'] }, 'k')
     // biome-ignore format: one line a field
     const body = [
@@ -77,12 +77,12 @@ describe('an envelope', () => {
     expect([...bytes]).toEqual([...sealed(...body)])
   })
 
-  it('costs 28 bytes beside tags and payload', () => {
+  it('has 28 bytes of overhead, excluding tags', () => {
     expect(encodeEnvelope(plain, 'k')).toHaveLength(30)
     expect(encodeEnvelope(tombstoneOf(plain.version, 0), 'k')).toHaveLength(28)
   })
 
-  it('decodes to the record that it was made of, wherever in a buffer it lies', () => {
+  it('decodes to the original record from any offset in a buffer', () => {
     fc.assert(
       fc.property(record, fc.nat(5), (record, offset) => {
         const bytes = encodeEnvelope(record, 'k')
@@ -94,7 +94,7 @@ describe('an envelope', () => {
     )
   })
 
-  it('is the same for the same record, and the only one that decodes to it', () => {
+  it("has the same bytes after it's decoded and encoded again", () => {
     fc.assert(
       fc.property(record, (record) => {
         const bytes = encodeEnvelope(record, 'k')
@@ -103,7 +103,7 @@ describe('an envelope', () => {
     )
   })
 
-  it('gives plain Uint8Arrays out of a Node Buffer, and a version that outlives it', () => {
+  it("decodes from a Buffer to plain Uint8Arrays, with a version that survives the Buffer's reuse", () => {
     const bytes = Buffer.from(encodeEnvelope(plain, 'k'))
     const decoded = decodeEnvelope(bytes, 'k')
     expect(decoded.payload.constructor).toBe(Uint8Array)
@@ -114,7 +114,7 @@ describe('an envelope', () => {
     expect(seen).toEqual(plain.version)
   })
 
-  it('is refused at every shorter length', () => {
+  it("is rejected if it's truncated to any length", () => {
     fc.assert(
       fc.property(record, (record) => {
         const bytes = encodeEnvelope(record, 'k')
@@ -124,7 +124,7 @@ describe('an envelope', () => {
     )
   })
 
-  it('is refused with any one bit flipped', () => {
+  it('is rejected if any bit is flipped', () => {
     fc.assert(
       fc.property(record, (record) => {
         const bytes = encodeEnvelope(record, 'k')
@@ -138,7 +138,7 @@ describe('an envelope', () => {
     )
   })
 
-  it('is refused with bytes appended', () => {
+  it('is rejected if bytes are appended', () => {
     fc.assert(
       fc.property(record, fc.uint8Array({ minLength: 1, maxLength: 8 }), (record, rest) => {
         refusal(Uint8Array.from([...encodeEnvelope(record, 'k'), ...rest]))
@@ -146,7 +146,7 @@ describe('an envelope', () => {
     )
   })
 
-  it('is refused under any other key, above all one that differs in a bit', () => {
+  it('is rejected under any other key, even one that differs by a single bit', () => {
     fc.assert(
       fc.property(
         record,
@@ -166,7 +166,7 @@ describe('an envelope', () => {
     )
   })
 
-  it('is never found in random bytes', () => {
+  it("can't be decoded from random bytes", () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 80 }), fc.boolean(), (bytes, marked) => {
         if (marked && bytes.length > 0) bytes[0] = 1
@@ -176,7 +176,7 @@ describe('an envelope', () => {
     )
   })
 
-  it('names key and node, and says what to do, when it is refused', () => {
+  it('has decoding errors that name the key and server and suggest a fix', () => {
     const foreign = refusal(new TextEncoder().encode('{"user":1}'))
     expect(foreign).toMatchObject({ key: 'k', node: 'host:1', code: 'SERIALIZATION' })
     expect(foreign.message).toMatch(/"k" on host:1 is not an entry of this cache.*choose a `namespace`/)
@@ -190,11 +190,11 @@ describe('an envelope', () => {
     ['a tag length over the end', [...head(8), 1, 0]],
     ['a tag over the end', [...head(8), 1, 0, 2, 65]],
     ['fewer tags than it says', [...head(8), 2, 0, 1, 65]],
-  ])('with %s is refused, right checksum or not', (_what, body) => {
+  ])('is rejected if it has %s, even with a valid checksum', (_what, body) => {
     refusal(sealed(...body))
   })
 
-  it('is not made with more or longer tags than fit', () => {
+  it("can't be encoded with more than 255 tags or a tag longer than 65,535 bytes", () => {
     expect(() => encodeEnvelope({ ...plain, tags: Array<string>(256).fill('a') }, 'k')).toThrow('256 tags')
     expect(() => encodeEnvelope({ ...plain, tags: ['é'.repeat(32768)] }, 'k')).toThrow('65536 bytes')
   })
@@ -206,7 +206,7 @@ describe('an envelope', () => {
 })
 
 describe('versionOf', () => {
-  it('reads the version that conditional writes compare, from a format byte and 16 bytes', () => {
+  it("reads a record's version from its first 16 bytes, and returns undefined for fewer", () => {
     fc.assert(
       fc.property(record, fc.nat(60), (record, length) => {
         const bytes = encodeEnvelope(record, 'k').subarray(0, length)
@@ -217,7 +217,7 @@ describe('versionOf', () => {
     )
   })
 
-  it('finds no version in bytes of other applications', () => {
+  it("returns undefined for another application's data", () => {
     expect(versionOf(new TextEncoder().encode('{"other":"application"}'))).toBeUndefined()
     expect(versionOf(new Uint8Array(40))).toBeUndefined()
   })

@@ -1,20 +1,20 @@
-/** The contract with two clients in key spaces that are not current. */
+/** Runs the cache contract with two clients, in key spaces that haven't fully migrated to the current format. */
 import { afterAll, beforeAll, describe } from 'vitest'
 import { type RedisServer, requireRedis, startRedisServer } from '#kit/servers/redis-server.js'
 import { command, startOneShardCluster } from '#kit/servers/redis-topologies.js'
 import { testContract } from '../../../test-support/contract.js'
 
-/** What format 1 cannot give. */
+/** The contract cases that format 1 can't satisfy. */
 const OUT_OF_REACH = [
   // Tags share 65,536 timestamps.
   'two clients: unrelated invalidations by B remove nothing',
   // `deleteByPrefix` has one timestamp for all loads of a namespace.
   'two clients: unrelated invalidations by B leave A with one load, which is stored',
-  // A timestamp knows only its last expiration.
+  // A timestamp records only the latest expiration.
   'stale values: expireByTag does not make an expired value younger',
 ]
 
-describe.runIf(requireRedis())('DistributedCache keeps the contract', () => {
+describe.runIf(requireRedis())('DistributedCache satisfies the cache contract during a storage format upgrade', () => {
   const servers: RedisServer[] = []
   let cluster: Awaited<ReturnType<typeof startOneShardCluster>>
   beforeAll(async () => {

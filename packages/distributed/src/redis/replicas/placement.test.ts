@@ -15,7 +15,7 @@ const cluster = (min: number) =>
   )
 const keys = fc.array(fc.string({ unit: 'binary', minLength: 1 }), { minLength: 1, maxLength: 30 })
 
-/** How many of KEYS each node is first for. */
+/** Counts how many of KEYS have each node as their first owner. */
 function firsts(placement: Placement): Map<string, number> {
   const counts = new Map(placement.ids.map((id) => [id, 0]))
   for (const key of KEYS) {
@@ -25,7 +25,7 @@ function firsts(placement: Placement): Map<string, number> {
   return counts
 }
 
-/** The plain model: every score computed from the definition, then sorted. */
+/** A reference implementation that computes every score from the definition, then sorts. */
 function orderByDefinition(ids: readonly string[], key: string): string[] {
   const hash = murmur3(placementKey(key), 0)
   const score = (id: string) => finalise(Math.imul(hash ^ murmur3(id, 0x6d746131), murmur3(id, 0x6e6f6465) | 1))
@@ -45,11 +45,11 @@ describe('placementKey', () => {
     ['{', '{'],
     ['}', '}'],
     ['', ''],
-  ])('of %j is %j, as in Redis Cluster', (key, part) => {
+  ])("maps %j to %j, following Redis Cluster's hash tag rules", (key, part) => {
     expect(placementKey(key)).toBe(part)
   })
 
-  it('is its own placement key', () => {
+  it('is idempotent', () => {
     fc.assert(
       fc.property(fc.string({ unit: fc.constantFrom('{', '}', 'a') }), (key) => {
         expect(placementKey(placementKey(key))).toBe(placementKey(key))
@@ -58,8 +58,8 @@ describe('placementKey', () => {
   })
 })
 
-describe('Placement', () => {
-  it('orders all nodes as the definition of rendezvous hashing does', () => {
+describe('key placement', () => {
+  it('ranks nodes like a reference implementation of rendezvous hashing', () => {
     fc.assert(
       fc.property(cluster(1), keys, (nodes, keys) => {
         const placement = new Placement(nodes)
@@ -68,7 +68,7 @@ describe('Placement', () => {
     )
   })
 
-  it('gives the first of that order as replicas, each node once', () => {
+  it('picks the top-ranked nodes as replicas, without duplicates', () => {
     fc.assert(
       fc.property(cluster(1), keys, fc.nat(10), (nodes, keys, count) => {
         const placement = new Placement(nodes)
@@ -81,7 +81,7 @@ describe('Placement', () => {
     )
   })
 
-  it('names the choice of replicas, the same for the same ones and for no others', () => {
+  it('gives each list of replicas a unique ID, or -1 if there are too many combinations', () => {
     fc.assert(
       fc.property(cluster(1), keys, fc.integer({ min: 1, max: 4 }), (nodes, keys, count) => {
         const placement = new Placement(nodes)
@@ -100,7 +100,7 @@ describe('Placement', () => {
     expect(new Placement(KEYS.slice(0, 100)).choiceFor('key', 2)).toBe(-1)
   })
 
-  it('does not depend on the order in which nodes are named', () => {
+  it("doesn't depend on the order in which nodes are listed", () => {
     fc.assert(
       fc.property(cluster(2), keys, (nodes, keys) => {
         const [one, other] = [new Placement(nodes), new Placement([...nodes].reverse())]
@@ -109,7 +109,7 @@ describe('Placement', () => {
     )
   })
 
-  it('leaves the order of the others alone when a node comes or goes', () => {
+  it("keeps the other nodes' relative order when a node is added or removed", () => {
     fc.assert(
       fc.property(cluster(2), keys, fc.nat(), (nodes, keys, pick) => {
         const gone = nodes[pick % nodes.length]!
@@ -121,7 +121,7 @@ describe('Placement', () => {
     )
   })
 
-  it('moves keys only to a node that comes, and about its share of them', () => {
+  it('moves about a quarter of the keys when a fourth node is added, all to the new node', () => {
     const [three, four] = [new Placement(['a:1', 'b:1', 'c:1']), new Placement(['a:1', 'b:1', 'c:1', 'd:1'])]
     let moved = 0
     for (const key of KEYS) {
@@ -139,12 +139,12 @@ describe('Placement', () => {
     ['ports of one host', ['localhost:5000', 'localhost:5001', 'localhost:5002']],
     ['hosts', ['cache-a.internal:6379', 'cache-b.internal:6379', 'cache-c.internal:6379']],
     ['letters', ['a', 'b', 'c']],
-  ])('loads three nodes evenly: max over mean at most 1.03 (%s)', (_what, names) => {
+  ])('spreads keys over three nodes with none more than 3% above the mean (%s)', (_what, names) => {
     const counts = [...firsts(new Placement(names)).values()]
     expect(Math.max(...counts) / (KEYS.length / 3)).toBeLessThanOrEqual(1.03)
   })
 
-  it('spreads the keys of a lost node evenly over those that stay', () => {
+  it("spreads a lost node's keys evenly over the remaining nodes", () => {
     const placement = new Placement(['a:1', 'b:1', 'c:1', 'd:1'])
     const heirs = new Map<string, number>()
     for (const key of KEYS) {
@@ -156,13 +156,13 @@ describe('Placement', () => {
     expect(Math.max(...counts) / Math.min(...counts)).toBeLessThan(1.06)
   })
 
-  it('places keys with the same tag on the same nodes', () => {
+  it('places keys with the same hash tag on the same nodes', () => {
     const placement = new Placement(['a:1', 'b:1', 'c:1', 'd:1', 'e:1'])
     expect(placement.order('{user:1}:cart')).toEqual(placement.order('orders of {user:1}'))
     expect(placement.order('{user:1}:cart')).toEqual(placement.order('user:1'))
   })
 
-  it('places as it always did', () => {
+  it('assigns sample keys to the same nodes as earlier releases', () => {
     const placement = new Placement(['localhost:5000', 'localhost:5001', 'localhost:5002'])
     expect(
       ['user:1', 'user:2', 'user:3', 'ключ', '{tag}x'].map((key) =>

@@ -1,6 +1,6 @@
 /**
- * Clients of different releases share notes and catch-up progress, so the fields of their JSON must never be renamed.
- * The fixtures are text, which keeps refactoring tools from renaming them along with the code.
+ * Clients of different releases share notes and anti-entropy repair progress, so the fields of their JSON must never be
+ * renamed. The fixtures are text, which keeps refactoring tools from renaming them along with the code.
  */
 import { describe, expect, it, vi } from 'vitest'
 import { storeOf } from '#kit/clients/cache-files.js'
@@ -48,14 +48,14 @@ async function startClient() {
   return { nodes, cache, replicas, server, log, read, write }
 }
 
-describe('stored notes', () => {
-  it('reads whether a note is abandoned', () => {
+describe('the stored JSON of missed-write notes', () => {
+  it('marks a note as abandoned through its flag or its age', () => {
     expect(isAbandonedAt(parseNote(ACTIVE), 5000)).toBe(false)
     expect(isAbandonedAt(parseNote(ACTIVE), 9000)).toBe(true)
     expect(isAbandonedAt(parseNote(ABANDONED), 5000)).toBe(true)
   })
 
-  it('reads which servers and writes a note covers', () => {
+  it('determines which servers and write times a note covers', () => {
     const isDistrusted = (server: string, writtenAt: number) =>
       mayBeStaleGivenNote(
         parseNote(ABANDONED),
@@ -68,13 +68,13 @@ describe('stored notes', () => {
     expect([RESTART, ABANDONED].map(parseNote).map(isRestartNote)).toEqual([true, false])
   })
 
-  it('reads how long to keep a receipt', () => {
+  it('determines how long a resolved note is kept', () => {
     const notesAt = (now: number) => withNote([parseNote(RECEIPT)], parseNote(RESTART), now, () => 0)
     expect(notesAt(306_000)).toHaveLength(2)
     expect(notesAt(306_001)).toHaveLength(1)
   })
 
-  it('writes receipts and restart notes in the released format', async () => {
+  it('matches the released format for resolved notes and restart notes', async () => {
     const { nodes, server, read } = await startClient()
     // While a server is down, the client can't resolve the restart note.
     await nodes[1]!.stop()
@@ -84,7 +84,7 @@ describe('stored notes', () => {
     expect(await read('mtaio#//{notes}11')).toEqual([JSON.parse(RESTART)])
   })
 
-  it('writes the released fields when a server misses a write, and when the writer closes', async () => {
+  it('has the released fields after a server misses a write, and after the writer closes', async () => {
     const { nodes, read } = await startClient()
     await nodes[1]!.stop()
     const writer = openCacheWithFixedIds(nodes, { operationTimeout: 20, writeQuorum: 1 })
@@ -98,7 +98,7 @@ describe('stored notes', () => {
   })
 })
 
-describe('stored catch-up progress', () => {
+describe("anti-entropy repair's stored progress", () => {
   const unfinished = (walker: number, at: number) =>
     `{"notes":[${RESTART}],"servers":["server0"],"cursor":"12345","walker":${walker},"at":${at}}`
 
@@ -118,7 +118,7 @@ describe('stored catch-up progress', () => {
     return records.flatMap((record) => /\{"\w+":.*\}$/.exec(record) ?? []).map((json) => JSON.parse(json))
   }
 
-  it('writes the released fields when a scan starts, renews its lock, and ends', async () => {
+  it('has the released JSON fields when a scan starts, renews its lock, and ends', async () => {
     const client = await startClient()
     const { time } = client.replicas
     const start = Math.ceil(time.now())
@@ -136,7 +136,7 @@ describe('stored catch-up progress', () => {
   it.each<[string, (ownId: number) => string]>([
     ['another client has released the lock', () => unfinished(7, 0)],
     ['the lock is its own', (ownId) => unfinished(ownId, FAR_FUTURE)],
-  ])('resumes at the stored cursor if %s', async (_, progressOf) => {
+  ])('lets a client resume the scan at the stored cursor if %s', async (_, progressOf) => {
     const client = await startClient()
     await client.write(PROGRESS_KEY, progressOf(client.replicas.time.writer))
     await requestResync(client)
@@ -145,7 +145,7 @@ describe('stored catch-up progress', () => {
     expect(revisionsOf(client)[0]).toMatchObject(JSON.parse(`{"notes":[${RESTART}],"servers":["server0"]}`))
   })
 
-  it('leaves the progress unchanged while another client holds the lock', async () => {
+  it("isn't modified while another client holds the lock", async () => {
     const client = await startClient()
     await client.write(PROGRESS_KEY, unfinished(7, FAR_FUTURE))
     await requestResync(client)

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { BloomFilter } from './bloom-filter.js'
 
-it('finds each of 50,000 keys, and none of as many similar ones', () => {
+it('BloomFilter matches all 50,000 added keys and none of 50,000 similar keys', () => {
   const filter = new BloomFilter()
   const keys = Array.from({ length: 100_000 }, (_, i) => `mtaio:${i % 101 === 0 ? 'größe' : 'user'}:${i}`)
   for (let i = 0; i < keys.length; i += 2) filter.add(keys[i]!)

@@ -4,7 +4,7 @@ import { finishDeliveries } from './retry-deletions.js'
 
 const tick = () => new Promise(setImmediate)
 
-/** Begins a delivery without an end. The test finishes each of its steps. */
+/** Starts a retry queue delivery that never ends. The test completes each step. */
 function beginDelivery() {
   const { replicas, clock } = new ScriptedNodes(['a'])
   const server = replicas.all[0]!
@@ -16,7 +16,7 @@ function beginDelivery() {
 }
 
 describe('a closing cache', () => {
-  it('waits for a delivery as long as that makes progress', async () => {
+  it('waits for the retry queue as long as delivery makes progress', async () => {
     const { replicas, clock, steps } = beginDelivery()
     const onEnd = vi.fn()
     void finishDeliveries(replicas)!.then(onEnd)

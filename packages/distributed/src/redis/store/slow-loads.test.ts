@@ -3,7 +3,7 @@ import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { SlowLoads } from './slow-loads.js'
 
-it('law: the loads that are checked are those whose watch has not ended, in whatever order and however often they end', () => {
+it('SlowLoads checks only the loads still in flight, however often and in whatever order they end', () => {
   const steps = fc.array(fc.option(fc.nat(9), { freq: 2 }), { maxLength: 30, size: 'max' })
   const property = fc.property(steps, (endedOrBegun) => {
     const clock = new ManualClock()

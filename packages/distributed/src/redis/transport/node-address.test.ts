@@ -17,11 +17,11 @@ describe('a node URL', () => {
     [' REDISS://cache\n', { id: 'cache:6379', tls: {} }],
     ['redis://:a,b@cache', { password: 'a,b' }],
     ['redis://app:p@ss@cache', { id: 'cache:6379', password: 'p@ss' }],
-  ])('%j is understood', (url, address) => {
+  ])('%j is parsed into its connection settings', (url, address) => {
     expect(parseNodes(url)).toMatchObject([address])
   })
 
-  it('is understood or refused without URL.canParse, as under the jsdom of Jest 29', () => {
+  it("is parsed and validated without URL.canParse, which Jest 29's jsdom lacks", () => {
     vi.stubGlobal('URL', Object.defineProperty(class extends URL {}, 'canParse', { value: undefined }))
     onTestFinished(() => void vi.unstubAllGlobals())
     expect(idsOf('redis://cache:7000')).toEqual(['cache:7000'])
@@ -40,7 +40,7 @@ describe('a node URL', () => {
     ['u:hunter2,x@h:1', /not a valid node/],
     ['https://:hunter2@h', /write redis:/],
     ['https://eu1-example.upstash.io', /Upstash .* rediss:\/\/default:password@/],
-  ])('%j is refused with the way out, and without its password', (url, way) => {
+  ])('%j is rejected with a message that suggests a fix and omits the password', (url, way) => {
     expect(() => parseNodes(url)).toThrow(CacheConfigError)
     expect(() => parseNodes(url)).toThrow(way)
     expect(() => parseNodes(url)).not.toThrow(/hunter2/)
@@ -52,13 +52,13 @@ describe('a node URL', () => {
     [{ sentinels: [{ host: ':hunter2@h', port: 1 }], name: 'm' }],
     [['h', 6379, 'hunter2']],
     ['redis-cli -h h -a hunter2'],
-  ])('%j is refused without the password that is in the wrong place', (node) => {
+  ])('%j is rejected without revealing the misplaced password', (node) => {
     expect(() => parseNodes(node)).toThrow(/is not a valid (host|node)/)
     expect(() => parseNodes(node)).not.toThrow(/hunter2/)
   })
 })
 
-describe('nodes', () => {
+describe('parsing the nodes option', () => {
   it.each<[unknown, string[]]>([
     ['a:1', ['a:1']],
     ['a:1,b:2', ['a:1', 'b:2']],
@@ -72,11 +72,11 @@ describe('nodes', () => {
     [['a', 1], ['a:1']],
     [{ host: 'a', port: 1 }, ['a:1']],
     ['redis+sentinel://a,b/one,redis+sentinel://a,b/two', ['sentinel:one', 'sentinel:two']],
-  ])('may be %j', (nodes, ids) => {
+  ])('accepts %j', (nodes, ids) => {
     expect(idsOf(nodes)).toEqual(ids)
   })
 
-  it('within one URL share its settings', () => {
+  it("applies a URL's password, TLS, and database to every host that it lists", () => {
     const settings = { password: 'pw', tls: {}, db: 1 }
     expect(parseNodes('rediss://:pw@a:1,b:2/1')).toMatchObject([
       { id: 'a:1', ...settings },
@@ -84,17 +84,17 @@ describe('nodes', () => {
     ])
   })
 
-  it.each([undefined, '', ' , ', [[]], [['']], 'redis://a/1,redis://a/2'])('may not be %j', (nodes) => {
+  it.each([undefined, '', ' , ', [[]], [['']], 'redis://a/1,redis://a/2'])('rejects %j', (nodes) => {
     expect(() => parseNodes(nodes)).toThrow(CacheConfigError)
   })
 
-  it('that are written as a list where one is expected are refused', () => {
+  it('rejects a URL with several hosts where a single node is expected', () => {
     expect(() => parseNode('redis://a,b')).toThrow(/several hosts/)
   })
 })
 
-describe('the address of Sentinels', () => {
-  it('has separate credentials for them and for the master', () => {
+describe('a Sentinel address', () => {
+  it('can have separate credentials for the Sentinels and the master', () => {
     const url = 'rediss+sentinel://app:pw@a,b:5000/my%20master/2?sentinelUsername=watch&sentinelPassword=s+%26'
     const access = { username: 'watch', password: 's+&', tls: {}, db: undefined }
     expect(parseNode(url)).toMatchObject({
@@ -112,14 +112,14 @@ describe('the address of Sentinels', () => {
     })
   })
 
-  it('lends them the password of the master, unless that is of an ACL user', () => {
+  it("reuses the master's password for the Sentinels, unless it belongs to an ACL user", () => {
     const passwordOf = (url: string, shared = {}) => parseNode(url, shared).sentinel!.sentinels[0]!.password
     expect(passwordOf('redis+sentinel://:pw@a/m')).toBe('pw')
     expect(passwordOf('redis+sentinel://a/m', { password: 'pw' })).toBe('pw')
     expect(passwordOf('redis+sentinel://app:pw@a/m')).toBeUndefined()
   })
 
-  it('has the id of an ioredis client for the same master', () => {
+  it("has the same ID whether it's a URL, an options object, or an ioredis client", () => {
     const options = { name: 'm', sentinels: [{ host: 'a', port: 1 }] }
     const ids = ['redis-sentinel://b/m', options, new Redis({ ...options, lazyConnect: true })].map(idsOf)
     expect(ids).toEqual([['sentinel:m'], ['sentinel:m'], ['sentinel:m']])
@@ -131,7 +131,7 @@ describe('the address of Sentinels', () => {
     { sentinels: [{ host: 'a', port: 1 }] },
     { sentinels: [{ host: 'a', port: 1 }], name: 'm', sentinelPassword: 7 },
     { sentinels: [{ host: 'a', port: 1 }], name: 'm', db: -1 },
-  ])('%j is refused', (input) => {
+  ])("is rejected if it's invalid: %j", (input) => {
     expect(() => parseNode(input)).toThrow(CacheConfigError)
   })
 })

@@ -15,7 +15,7 @@ async function open(count = 1, options = {}) {
   return { nodes, clock, cache: openCache(nodes, { clock, ...options }) }
 }
 
-/** Returns a function that puts the keys of a node back as they are now. */
+/** Returns a function that restores a node's keys to their current values. */
 async function snapshot(node: { port: number }, keys: readonly string[]) {
   const values = (await command(node, 'MGET', ...keys)) as Uint8Array[]
   return async () => {
@@ -26,7 +26,7 @@ async function snapshot(node: { port: number }, keys: readonly string[]) {
 }
 
 describe('explain', () => {
-  it('follows an entry from live through stale to expired', async () => {
+  it('reports an entry as live, then stale, then expired as time passes', async () => {
     const { cache, clock, nodes } = await open()
     await cache.getOrSet('a', () => 'value', { ttl: 10, staleIfError: '1m', jitter: 0, tags: ['x', 'y'] })
     expect(await explain(cache, 'a')).toMatchObject({
@@ -75,7 +75,7 @@ describe('explain', () => {
     ],
     ['an eviction', (setup) => evict(setup, 'mtaio/a/b:user:1'), 'absent', undefined],
     ['a foreign value', ({ nodes }) => command(nodes[0]!, 'SET', 'mtaio/a/b:user:1', 'text'), 'unreadable', undefined],
-  ])('names the state and its cause after %s', async (_name, change, state, by) => {
+  ])("reports an entry's state and its cause after %s", async (_name, change, state, by) => {
     const setup = await open()
     await inner(setup).set('user:1', 1, { tags: ['x', 'y'] })
     await change(setup)
@@ -84,7 +84,7 @@ describe('explain', () => {
     if (state !== 'unreadable') expect(await inner(setup).has('user:1')).toBe(state === 'live')
   })
 
-  it('tells of a clear also once the record is gone', async () => {
+  it('mentions that the namespace was cleared, even after the record is evicted', async () => {
     const setup = await open()
     await inner(setup).set('k', 1)
     await setup.cache.namespace('a').clear()
@@ -93,7 +93,7 @@ describe('explain', () => {
     expect(await explain(inner(setup), 'k')).toMatchObject({ state: 'absent', reason })
   })
 
-  it('blames no prefix that was deleted long before, or that the key lacks', async () => {
+  it("doesn't attribute a delete to a deleteByPrefix that's much older or doesn't match the key", async () => {
     const { cache, clock } = await open()
     await cache.deleteByPrefix('user')
     await cache.delete('other')
@@ -103,7 +103,7 @@ describe('explain', () => {
     expect(await explain(cache, 'user:1')).toMatchObject({ state: 'deleted', by: undefined })
   })
 
-  it('calls unreadable what this client cannot decode or decrypt', async () => {
+  it("reports an entry as unreadable if this client can't decode or decrypt it", async () => {
     class User {}
     const { cache, nodes } = await open()
     await openCache(nodes, { classes: { User } }).set('user', new User())
@@ -116,7 +116,7 @@ describe('explain', () => {
     })
   })
 
-  it('takes no entry of a cache with a longer name for its own', async () => {
+  it('reports a key as absent if it belongs to another cache with an overlapping namespace', async () => {
     const { cache, nodes } = await open(1, { namespace: 'shop' })
     await openCache(nodes, { namespace: 'shop:prod' }).set('a', 1)
     expect(await explain(cache, 'prod:a')).toMatchObject({
@@ -125,7 +125,7 @@ describe('explain', () => {
     })
   })
 
-  it('counts no read, renews no sliding entry, and sees a write that was not awaited', async () => {
+  it("sees an unawaited write, and doesn't affect statistics or renew a sliding TTL", async () => {
     const { cache, clock } = await open()
     void cache.set('a', 1, { ttl: '1h', sliding: 100 })
     expect(await explain(cache, 'a')).toMatchObject({ state: 'live', sliding: 100 })
@@ -150,7 +150,7 @@ describe('explain', () => {
     ['a write', 'live', true, (cache: any) => cache.set('a', 2, { tags: ['x'] })],
     ['a deletion', 'deleted', true, (cache: any) => cache.delete('a')],
     ['an invalidation', 'invalidated', false, (cache: any) => cache.deleteByTag('x')],
-  ])('shows a replica that has missed %s, and leaves it so', async (_name, state, isBehind, change) => {
+  ])('reports a replica that missed %s without repairing it', async (_name, state, isBehind, change) => {
     const { cache, nodes } = await open(2)
     await cache.set('a', 1, { tags: ['x'] })
     const restore = await snapshot(nodes[0]!, ['mtaio:a', 'mtaio#//tag:x'])
@@ -168,7 +168,7 @@ describe('explain', () => {
     }
   })
 
-  it('answers while one node is down, and rejects if all are', async () => {
+  it('succeeds while one node is down, and rejects when all are down', async () => {
     const nodes = await startNodes(2)
     const cache = openCache(nodes, { operationTimeout: 0.3 })
     cache.on('error', () => {})
@@ -180,7 +180,7 @@ describe('explain', () => {
     await expect(explain(cache, 'a')).rejects.toMatchObject({ name: expect.stringMatching(/Connection|Timeout/) })
   })
 
-  it('refuses an invalid key, a closed cache and what is no cache; a disabled cache has nothing', async () => {
+  it('rejects an invalid key, a closed cache, or a non-cache, and reports absent for a disabled cache', async () => {
     const { cache, nodes } = await open()
     await expect(explain(cache, '')).rejects.toMatchObject({ name: 'CacheKeyError' })
     await expect(explain({} as never, 'a')).rejects.toThrow('explain needs a shared cache')
@@ -189,7 +189,7 @@ describe('explain', () => {
     await expect(explain(cache, 'a')).rejects.toMatchObject({ name: 'CacheClosedError' })
   })
 
-  it('takes a local cache, too; inspect of a shared one points here', async () => {
+  it('accepts a local cache, and is suggested in the error that inspect throws for a shared cache', async () => {
     const local = new TTLCache({ clock: new ManualClock() })
     await local.set('a', 1, { ttl: 5, tags: ['x'] })
     expect(await explain(local, 'a')).toMatchObject({ state: 'live', ttl: 5, tags: ['x'], replicas: [] })

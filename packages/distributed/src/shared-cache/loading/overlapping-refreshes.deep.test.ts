@@ -1,5 +1,5 @@
 // @vitest-environment-options { "needsSqlite": true }
-/** Forced loads of one key that overlap, in every kind of cache, by one client and by two. */
+/** Tests overlapping forced loads of one key in every kind of cache, with one client and with two. */
 import type { Cache, GetOrSetOptions } from '@mtaio/core'
 import { ManualClock } from '@mtaio/core/testing'
 import fc from 'fast-check'
@@ -7,7 +7,7 @@ import { describe, expect, it } from 'vitest'
 import { cachePairs } from '#kit/clients/cache-pairs.js'
 import { deferred } from '../../../../core/src/testing/contract/assert.js'
 
-/** Resolves when the load has been called. */
+/** Starts a forced load, and resolves once its loader has been called. */
 async function begin(cache: Cache<any>, key: string, options: GetOrSetOptions = {}, lateTags: string[] = []) {
   const source = deferred()
   const call = cache.getOrSet(key, source.load, { force: true, allowUndefined: true, ...options })
@@ -39,7 +39,7 @@ const KINDS = cachePairs()
 let count = 0
 
 describe.each(KINDS)('forced loads that overlap %s', (_, open) => {
-  it('are each stored when they end', async () => {
+  it("are each stored if they finish in order, whatever the key's initial state", async () => {
     const clock = new ManualClock()
     const caches = await open({ clock })
     for (const [name, start] of Object.entries(STARTS)) {
@@ -60,7 +60,7 @@ describe.each(KINDS)('forced loads that overlap %s', (_, open) => {
     }
   })
 
-  it('are each stored, also if there are hundreds and readers renew the entry', async () => {
+  it('are each stored, even if there are hundreds and the entry is touched in between', async () => {
     const caches = await open()
     await caches[0].set('k', 'old')
     const running = []
@@ -79,7 +79,7 @@ describe.each(KINDS)('forced loads that overlap %s', (_, open) => {
     let running = await begin(caches[0], 'k', options)
     for (let i = 1; i < 5; i++) {
       const next = begin(caches[i % 2]!, 'k', options)
-      // These round trips let the next one mark its start.
+      // These round trips give the next load time to record its start.
       for (let trip = 0; trip < 10; trip++) await caches[i % 2]!.increment('other')
       await running.end(i)
       expect(await caches[0].get('k')).toBe(i)
@@ -89,7 +89,7 @@ describe.each(KINDS)('forced loads that overlap %s', (_, open) => {
     expect(await caches[1].get('k')).toBe('last')
   })
 
-  it('never replace the value of a later one, also while a third is running', async () => {
+  it('never overwrite the value of a load that started later, even while a third is in flight', async () => {
     const [a, b] = await open()
     await a.set('k', 'old')
     const [first, second, third] = [await begin(a, 'k'), await begin(b, 'k'), await begin(b, 'k')]
@@ -112,7 +112,7 @@ describe.each(KINDS)('forced loads that overlap %s', (_, open) => {
     }
   })
 
-  it('remove the earlier value if an invalidation keeps the later one out', async () => {
+  it("remove the earlier load's value if a tag invalidation discards the later load's", async () => {
     const [a, b] = await open()
     await a.set('k', 'old')
     const [earlier, later] = [await begin(a, 'k'), await begin(b, 'k', { tags: ['t'] })]
@@ -122,7 +122,7 @@ describe.each(KINDS)('forced loads that overlap %s', (_, open) => {
     expect(await a.get('k')).toBeUndefined()
   })
 
-  it('are not joined by a caller who comes after a later one has begun', async () => {
+  it('stop coalescing new callers into the earlier load once a later one has started', async () => {
     const [a, b] = await open()
     const [earlier, later] = [await begin(a, 'k'), await begin(b, 'k')]
     await later.fail()
@@ -131,7 +131,7 @@ describe.each(KINDS)('forced loads that overlap %s', (_, open) => {
     expect(await a.get('k')).toBe('own')
   })
 
-  it('are stored after a minute, unless a later one has ended', async () => {
+  it('are stored even if they take a minute, unless a later load has already been stored', async () => {
     const clock = new ManualClock()
     const [a, b] = await open({ clock })
     const slow = { timeout: 600 }
@@ -149,7 +149,7 @@ describe.each(KINDS)('forced loads that overlap %s', (_, open) => {
     expect(await b.get('k')).toBe(2)
   })
 
-  it('leave what the latest of the ended loads and the changes has left', async () => {
+  it('leave the value of the last-started load or write that completed, in any interleaving', async () => {
     const caches = await open()
     const changes = ['set', 'delete', 'expire', 'increment', 'touch'] as const
     const kind = fc.constantFrom('begin', 'begin', 'begin', 'begin', 'end', 'end', 'end', 'gone', 'fail', ...changes)
@@ -172,7 +172,8 @@ describe.each(KINDS)('forced loads that overlap %s', (_, open) => {
         } else if (running.length > 0) {
           const load = running.splice(index % running.length, 1)[0]!
           const value = step === 'end' ? 100 * at : undefined
-          // A load that `expire` has overtaken would delete the stale value, and so keep later loads out.
+          // A load that started before `expire` would delete the stale value, which keeps later loads from being
+          // stored.
           const fails = step === 'fail' || load.at < expiredAt
           await (fails ? load.fail() : load.end(value))
           if (!fails && load.at > latest.at) latest = { at: load.at, value }

@@ -22,7 +22,7 @@ async function openPair(options = {}) {
   near.on('error', () => undefined)
   await near.start()
   const other = openCache([proxy])
-  /** Reads until the value is kept here. */
+  /** Reads until the value is in the near cache. */
   const keep = (cache: ClusterCache<unknown>, key: string) =>
     vi.waitFor(async () => {
       const { hits } = cache.getStats().near!
@@ -41,7 +41,7 @@ async function startNode() {
   return node
 }
 
-it('leaves nothing of a namespace that was closed', async () => {
+it("a near cache doesn't leak memory for closed namespaces", async () => {
   setFlagsFromString('--expose-gc')
   const gc = runInNewContext('gc')
   const cache = new DistributedCache({ nodes: ['localhost:1'], nearCache: true })
@@ -55,7 +55,7 @@ it('leaves nothing of a namespace that was closed', async () => {
   await cache.close()
 })
 
-it('holds no value once the cache is closed', async () => {
+it('a near cache releases its values for garbage collection when the cache closes', async () => {
   setFlagsFromString('--expose-gc')
   const gc = runInNewContext('gc')
   const cache = openCache([await startNode()], { nearCache: true, operationTimeout: 20 })
@@ -73,7 +73,7 @@ it('holds no value once the cache is closed', async () => {
   expect(await isHeld()).toBe(false)
 })
 
-it('keeps nothing of a namespace that was changed while it was closed', async () => {
+it("a reopened namespace doesn't serve a near cache value that changed while it was closed", async () => {
   const node = await startNode()
   const [near, other] = [openCache([node], { nearCache: true }), openCache([node])]
   await near.start()
@@ -87,7 +87,7 @@ it('keeps nothing of a namespace that was changed while it was closed', async ()
   expect(await near.namespace('n').get('k')).toBe('new')
 })
 
-describe('limits', () => {
+describe('near cache limits', () => {
   async function filled(nearCache: NearCacheOptions, count: number, value: unknown) {
     const cache = openCache([await startNode()], { nearCache, operationTimeout: 20 })
     const keys = Array.from({ length: count }, (_, i) => `k${i}`)
@@ -96,13 +96,13 @@ describe('limits', () => {
     return { cache, keys }
   }
 
-  it('maxMemory counts the decoded values', async () => {
+  it('maxMemory limits the total size of the decoded values', async () => {
     const { cache, keys } = await filled({ maxMemory: '1 MB' }, 100, 'x'.repeat(100_000))
     for (const key of keys) await cache.get(key)
     expect(cache.getStats().near!.items).toBe(10)
   })
 
-  it('returns a value that is larger than maxMemory, and keeps the others', async () => {
+  it('a value larger than maxMemory is returned without evicting other entries', async () => {
     const { cache } = await filled({ maxMemory: '10kb' }, 1, 'small')
     await cache.set('large', 'x'.repeat(100_000))
     await cache.start()
@@ -115,18 +115,21 @@ describe('limits', () => {
   it.each([
     ['lru', 2],
     ['FIFO', 1],
-  ])('evictionPolicy %s decides which entry leaves', async (evictionPolicy, hits) => {
+  ])('evictionPolicy %s determines which entry is evicted', async (evictionPolicy, hits) => {
     const { cache } = await filled({ maxSize: '2', evictionPolicy }, 3, 1)
     for (const key of ['k0', 'k1', 'k0', 'k2', 'k0']) await cache.get(key)
     expect(cache.getStats().near!.hits).toBe(hits)
   })
 
-  it.each([{ maxMemory: 'much' }, { evictionPolicy: 'best' }, { maxBytes: 1 }])('refuses %j', (nearCache) => {
-    expect(() => openCache([{ port: 1 }], { nearCache } as object)).toThrow(Object.keys(nearCache)[0])
-  })
+  it.each([{ maxMemory: 'much' }, { evictionPolicy: 'best' }, { maxBytes: 1 }])(
+    'the invalid option %j is rejected',
+    (nearCache) => {
+      expect(() => openCache([{ port: 1 }], { nearCache } as object)).toThrow(Object.keys(nearCache)[0])
+    },
+  )
 })
 
-it('sets no more timers a while after the last read', async () => {
+it('an idle near cache eventually stops setting timers', async () => {
   const node = new CacheNode({ port: 0 })
   await node.start()
   const clock = new ManualClock()
@@ -140,7 +143,7 @@ it('sets no more timers a while after the last read', async () => {
   await node.stop()
 })
 
-it('does not return what a call before has replaced, though its value is still being compressed', async () => {
+it("a near cache doesn't return the old value while an unawaited set is compressing the new one", async () => {
   const node = new CacheNode({ port: 0 })
   await node.start()
   const cache = new DistributedCache({ nodes: [node.address], nearCache: true, compression: true })
@@ -157,7 +160,7 @@ it('does not return what a call before has replaced, though its value is still b
 })
 
 describe.runIf(requireRedis())('the near cache', () => {
-  it('returns what it has read, until another client changes it in any way', async () => {
+  it('serves an entry from memory until another client changes it in any way', async () => {
     const { near, other, keep } = await openPair()
     const changes: Record<string, [change: () => Promise<unknown>, expected: unknown]> = {
       set: [() => other.set('k', 'new'), 'new'],
@@ -179,7 +182,7 @@ describe.runIf(requireRedis())('the near cache', () => {
     }
   })
 
-  it('looks at one namespace for a deleted tag, however many there are', async () => {
+  it('scans only the affected namespace when a tag is deleted', async () => {
     const { near, other } = await openPair()
     for (let i = 0; i < 100; i++) near.namespace(`tenant${i}`)
     const tenant = other.namespace('tenant7')
@@ -192,7 +195,7 @@ describe.runIf(requireRedis())('the near cache', () => {
     expect([walksAll.mock.calls.length, new Set(drops.mock.contexts).size]).toEqual([0, 1])
   })
 
-  it('counts in a namespace what clear() of the whole cache removed', async () => {
+  it("drops a namespace's entries when another client clears the whole cache", async () => {
     const { near, other, keep } = await openPair()
     const [mine, others] = [near.namespace('n'), other.namespace('n')]
     await others.set('k', 1)
@@ -201,7 +204,7 @@ describe.runIf(requireRedis())('the near cache', () => {
     await vi.waitFor(async () => expect(await mine.get('k')).toBeUndefined(), 20_000)
   })
 
-  it('keeps nothing beyond its own time', async () => {
+  it('stops serving an entry when its TTL expires', async () => {
     const { near, other, keep } = await openPair()
     await other.set('k', 1, '400ms')
     await keep(near, 'k')
@@ -211,7 +214,7 @@ describe.runIf(requireRedis())('the near cache', () => {
   it.each([
     ['a server', startRedisServer],
     ['a node', startNode],
-  ])('keeps its entries while other clients of %s connect anew', async (_, start) => {
+  ])('keeps its entries when another client of %s reconnects', async (_, start) => {
     const server = await start()
     const proxy = await FaultProxy.open(server.port)
     const [near, other] = [openCache([server], { nearCache: true }), openCache([proxy])]
@@ -224,7 +227,7 @@ describe.runIf(requireRedis())('the near cache', () => {
       expect(near.getStats().near!.hits).toBe(hits + 1)
     }, 10_000)
     proxy.reset()
-    // The answer to the last write comes after what the new connection begins with.
+    // The last write's response arrives after the new connection's setup commands have run.
     for (let i = 0; i < 3; i++) await other.set('another', i)
     await vi.waitFor(async () => expect(await near.get('another')).toBe(2))
     const { hits } = near.getStats().near!
@@ -232,7 +235,7 @@ describe.runIf(requireRedis())('the near cache', () => {
     expect(near.getStats().near!.hits).toBe(hits + 1)
   })
 
-  it('reads from the server again once the connection that reports changes is lost', async () => {
+  it('reads from the server again after losing its invalidation connection', async () => {
     const { proxy, near, other, keep } = await openPair()
     await other.set('k', 'old')
     await keep(near, 'k')
@@ -242,7 +245,7 @@ describe.runIf(requireRedis())('the near cache', () => {
     await keep(near, 'k')
   })
 
-  it('returns nothing that changed while the process was frozen, also where its connection was forgotten', async () => {
+  it("doesn't serve a stale value after the process freezes and its connection silently drops", async () => {
     const { server, proxy, near, keep } = await openPair()
     const other = openCache([server])
     await other.set('k', 'old')
@@ -257,11 +260,11 @@ describe.runIf(requireRedis())('the near cache', () => {
   it('does not wait in start() for a server that hangs', async () => {
     const servers = [await startRedisServer(), await startRedisServer()]
     servers[0]!.process.kill('SIGSTOP')
-    // Its subscription alone would take 2 s.
+    // Waiting for its subscription alone would take 2 seconds.
     await openCache(servers, { nearCache: true }).with({ timeout: 1.8 }).start()
   })
 
-  it('works again with the next password, and blames nothing else', async () => {
+  it('recovers after a password rotation without emitting errors', async () => {
     const { port } = await startRedisServer({ args: ['--requirepass', 'old'] })
     const admin = new Redis(port, { password: 'old' })
     const password = vi.fn(() => 'old')
@@ -284,7 +287,7 @@ describe.runIf(requireRedis())('the near cache', () => {
     admin.disconnect()
   })
 
-  it('says so once where a server refuses to report changes, and works without', async () => {
+  it('emits one NEAR_REFUSED error and is bypassed if the server forbids tracking and SUBSCRIBE', async () => {
     const server = await startRedisServer()
     const client = new Redis(server.port)
     await client.call('ACL', 'SETUSER', 'limited', 'on', '>secret', '~*', '+@all', '-client', '-subscribe')
@@ -299,7 +302,7 @@ describe.runIf(requireRedis())('the near cache', () => {
   })
 })
 
-it('gives a miss of `getOrSet` its options, and refuses invalid ones on a near hit', async () => {
+it('getOrSet applies its options on a near cache miss, and still validates them on a hit', async () => {
   const near = openCache([await startNode()], { nearCache: true })
   await near.start()
   const options = { ttl: 100, tags: ['users'] }

@@ -8,7 +8,7 @@ import type { SharedCache } from '../types.js'
 
 afterEach(() => void vi.restoreAllMocks())
 
-/** Returns whether the near cache still answers after the date has moved on and the monotonic clock has not. */
+/** Returns whether the near cache still hits after the wall clock advances but the monotonic clock doesn't. */
 async function isNearHitAfterSuspend(cache: SharedCache, ms: number): Promise<boolean> {
   const hits = () => cache.getStats().near!.hits
   await cache.start()
@@ -24,21 +24,24 @@ async function isNearHitAfterSuspend(cache: SharedCache, ms: number): Promise<bo
   return hits() > before
 }
 
-it('a near entry that expired during a suspend of the machine is a miss: a file', async () => {
+it("a SQLite near cache doesn't serve an entry that expired while the machine was suspended", async () => {
   const cache = openFile(tempPath(), { nearCache: true })
   expect([await isNearHitAfterSuspend(cache, 100), await isNearHitAfterSuspend(cache, 31_000)]).toEqual([true, false])
 })
 
-it.runIf(requireRedis())('a near entry that expired during a suspend of the machine is a miss: Redis', async () => {
-  const cache = openCache([await startRedisServer()], { nearCache: true, operationTimeout: 20 })
-  expect(await isNearHitAfterSuspend(cache, 31_000)).toBe(false)
-})
+it.runIf(requireRedis())(
+  "a Redis near cache doesn't serve an entry that expired while the machine was suspended",
+  async () => {
+    const cache = openCache([await startRedisServer()], { nearCache: true, operationTimeout: 20 })
+    expect(await isNearHitAfterSuspend(cache, 31_000)).toBe(false)
+  },
+)
 
-it('a near entry is a miss after a suspend in which reports may have been missed', async () => {
+it("a near cache doesn't serve an entry after a suspend long enough to miss invalidations", async () => {
   expect(await isNearHitAfterSuspend(openFile(tempPath(), { nearCache: true }), 5000)).toBe(false)
 })
 
-it('20,000 simultaneous misses of one key do not walk over each other', async () => {
+it('20,000 concurrent near cache misses for one key share one load without quadratic work', async () => {
   const cache = openFile(tempPath(), { nearCache: true, operationTimeout: 120 })
   await cache.start()
   const listed = vi.spyOn(Fences.prototype, 'of')

@@ -1,4 +1,4 @@
-/** `serveStaleOnOutage`: the near cache in place of a server that is away. */
+/** Tests `serveStaleOnOutage`, which serves from the near cache while the server is unreachable. */
 import { describe, expect, it, vi } from 'vitest'
 import { openCache } from '#kit/clients/open-cache.js'
 import { FaultProxy } from '#kit/faults/fault-proxy.js'
@@ -32,8 +32,8 @@ async function open(serveStaleOnOutage: string | false = '10m') {
   }
 }
 
-describe.runIf(requireRedis())('during an outage the near cache', () => {
-  it('returns what it has read', async () => {
+describe.runIf(requireRedis())('during an outage, a near cache', () => {
+  it('with serveStaleOnOutage serves the values that it read earlier', async () => {
     const { cache, other, cut } = await open()
     await other.set('k', 'kept')
     await cache.start()
@@ -42,7 +42,7 @@ describe.runIf(requireRedis())('during an outage the near cache', () => {
     expect([await cache.getOrSet('k', () => 'source'), await cache.get('k')]).toEqual(['kept', 'kept'])
   })
 
-  it('keeps what is loaded, as a copy and for its TTL', async () => {
+  it('with serveStaleOnOutage keeps a copy of each loaded value until its TTL expires', async () => {
     const { cache, cut, advance } = await open()
     await cut()
     const row = { name: 'first' }
@@ -55,13 +55,13 @@ describe.runIf(requireRedis())('during an outage the near cache', () => {
     expect(await cache.getOrSet('new', load)).toEqual({ name: 'changed' })
   })
 
-  it('keeps nothing without the option', async () => {
+  it("doesn't keep loaded values without serveStaleOnOutage", async () => {
     const { cache, cut } = await open(false)
     await cut()
     expect([await cache.getOrSet('k', () => 1), await cache.getOrSet('k', () => 2)]).toEqual([1, 2])
   })
 
-  it('drops what this client invalidates, also while it is loading', async () => {
+  it('drops entries that this client invalidates, even while their load is in flight', async () => {
     const { cache, cut } = await open()
     await cut()
     const invalidations = [
@@ -80,7 +80,7 @@ describe.runIf(requireRedis())('during an outage the near cache', () => {
     }
   })
 
-  it('honours staleIfError, for what was read before and for what is loaded', async () => {
+  it('honors staleIfError for both previously read and newly loaded values', async () => {
     const { cache, other, cut, advance } = await open()
     const options = { ttl: 30, staleIfError: 60 }
     await other.getOrSet('read', () => 'read', options)
@@ -98,7 +98,7 @@ describe.runIf(requireRedis())('during an outage the near cache', () => {
     await expect(cache.getOrSet('read', fail, options)).rejects.toThrow('the source is down')
   })
 
-  it('drops a stale value that the source no longer has', async () => {
+  it('drops a stale value if the loader returns undefined', async () => {
     const { cache, cut, advance } = await open()
     const options = { ttl: 30, staleIfError: 60, allowUndefined: true }
     await cut()
@@ -108,20 +108,20 @@ describe.runIf(requireRedis())('during an outage the near cache', () => {
     await expect(cache.getOrSet('k', fail, options)).rejects.toThrow('the source is down')
   })
 
-  it('forgets what it has loaded when the server is back, also for the next outage', async () => {
+  it("keeps loaded values only until the server recovers, so the next outage doesn't reuse them", async () => {
     const { cache, other, cut, restore } = await open()
     await cut()
     for (const key of ['a', 'b']) await cache.getOrSet(key, () => 'first outage')
     await other.set('a', 'stored')
     await restore()
-    // `start()` does not wait for a subscription that pauses between two attempts to connect.
+    // `start()` doesn't wait for a subscription that's backing off between connection attempts.
     await vi.waitFor(() => expect(cache.getStats().near!.items).toBe(0), 20_000)
     expect(await cache.get('a')).toBe('stored')
     await cut()
     expect(await cache.getOrSet('b', () => 'second outage')).toBe('second outage')
   })
 
-  it('does not bring back a value that the server was seen to lack', async () => {
+  it("doesn't resurrect a value after an earlier read found it deleted on the server", async () => {
     const { cache, other, cut, restore } = await open()
     await other.set('k', 'old')
     await cache.start()

@@ -1,4 +1,4 @@
-/** The near cache on servers that refuse client tracking: writers publish what they change. */
+/** Tests the near cache on servers that reject client tracking, where writers publish their changes instead. */
 import { Redis } from 'ioredis'
 import { describe, expect, it, vi } from 'vitest'
 import { openCache } from '#kit/clients/open-cache.js'
@@ -11,11 +11,11 @@ import { textOf } from '../../redis/transport/reply.js'
 const WITHOUT_TRACKING = ['--rename-command', 'CLIENT', '']
 const startServer = () => startRedisServer({ args: [...IN_MEMORY, ...WITHOUT_TRACKING] })
 
-/** `start` returns when all that was published before it has arrived. */
+/** Reads until the value is in the near cache. `start` resolves once all earlier messages have arrived. */
 async function keep(near: DistributedCache<unknown>, key: string, value: unknown) {
   await near.start()
   near.resetStats()
-  // In a Redis Cluster, copies of a message come later by way of the other masters, and each drops the entry again.
+  // In a Redis Cluster, duplicates of a message arrive later through the other masters, and each drops the entry again.
   for (let reads = 0; reads < 100 && near.getStats().near!.hits === 0; reads++)
     expect(await near.get(key)).toEqual(value)
   expect(near.getStats().near!.hits).toBeGreaterThan(0)
@@ -26,13 +26,13 @@ async function callsOf(server: { port: number }, name: string) {
   return Number(new RegExp(`cmdstat_${name}:calls=(\\d+)`).exec(stats)?.[1] ?? 0)
 }
 
-describe.runIf(requireRedis())('without client tracking the near cache', () => {
+describe.runIf(requireRedis())('without client tracking, the near cache', () => {
   it.each([
     ['one server', async () => [await startServer()]],
     ['three servers', () => Promise.all([startServer(), startServer(), startServer()])],
     ['a Redis Cluster', async () => (await startRedisCluster({ replicas: false, args: WITHOUT_TRACKING })).masters],
     ['one endpoint with slots', async () => (await startOneShardCluster({ args: WITHOUT_TRACKING })).masters],
-  ])('hears every change by a client that has none, on %s', async (_, start) => {
+  ])('is invalidated by every kind of write from a client without a near cache, on %s', async (_, start) => {
     const servers = await start()
     const options = { operationTimeout: 20 }
     const [near, writer] = [openCache(servers, { ...options, nearCache: true }), openCache(servers, options)]
@@ -57,7 +57,7 @@ describe.runIf(requireRedis())('without client tracking the near cache', () => {
     }
   })
 
-  it('costs writers no PUBLISH while there is none', async () => {
+  it('adds no PUBLISH commands to writes while no client has it enabled', async () => {
     const server = await startServer()
     const writer = openCache([server], { operationTimeout: 20 })
     await writer.start()
@@ -65,7 +65,7 @@ describe.runIf(requireRedis())('without client tracking the near cache', () => {
     expect(await callsOf(server, 'publish')).toBe(0)
   })
 
-  it('hears a writer that was busy when it started', async () => {
+  it('receives invalidations from a client that was already writing when it started', async () => {
     const server = await startServer()
     const [near, writer] = [openCache([server], { nearCache: true }), openCache([server])]
     let hasStarted = false
@@ -80,7 +80,7 @@ describe.runIf(requireRedis())('without client tracking the near cache', () => {
     }
   })
 
-  it('hears of a write whose client never gets the answer', async () => {
+  it('is invalidated by a write whose response never reaches the writer', async () => {
     const server = await startServer()
     const proxy = await FaultProxy.open(server.port)
     const [near, writer] = [openCache([server], { nearCache: true }), openCache([proxy], { operationTimeout: 0.5 })]
@@ -97,7 +97,7 @@ describe.runIf(requireRedis())('without client tracking the near cache', () => {
   it.each([
     ['may not publish', ['-publish']],
     ['may not use the channel', ['resetchannels']],
-  ])('starts empty after a write by a user that %s', async (_, rules) => {
+  ])('drops its stale value after a write by an ACL user that %s', async (_, rules) => {
     const server = await startServer()
     await command(server, 'ACL', 'SETUSER', 'writer', 'on', '>secret', '~*', 'allchannels', '+@all', ...rules)
     const near = openCache([server], { nearCache: true })
@@ -109,7 +109,7 @@ describe.runIf(requireRedis())('without client tracking the near cache', () => {
     expect(await near.get('k')).toBe('new')
   })
 
-  it('starts empty after FLUSHALL', async () => {
+  it('drops its entries after FLUSHALL', async () => {
     const server = await startServer()
     const near = openCache([server], { nearCache: true })
     await near.set('k', 1)
@@ -119,7 +119,7 @@ describe.runIf(requireRedis())('without client tracking the near cache', () => {
     expect(await near.get('k')).toBeUndefined()
   })
 
-  it('stops returning its entries when its connection falls silent', async () => {
+  it('stops serving its entries when its connection silently drops', async () => {
     const server = await startServer()
     const proxy = await FaultProxy.open(server.port)
     const [near, writer] = [openCache([proxy], { nearCache: true }), openCache([server])]
@@ -130,7 +130,7 @@ describe.runIf(requireRedis())('without client tracking the near cache', () => {
     await vi.waitFor(async () => expect(await near.get('k')).toBe('new'), 20_000)
   })
 
-  it('works with clients of ioredis that have a keyPrefix', async () => {
+  it('works with ioredis clients that have a keyPrefix', async () => {
     const { port } = await startServer()
     const [near, writer] = [true, false].map((nearCache) => {
       const client = new Redis({ port, keyPrefix: 'shop:' })

@@ -36,7 +36,7 @@ function openCountingCache() {
   return { cache, roundTrips: () => count }
 }
 
-describe('over a store that reorders its calls', () => {
+describe('with a store that reorders its calls', () => {
   // biome-ignore format: a table
   const calls: ((cache: any, key: string, tag: string, value: number) => Promise<unknown>)[] = [
     (cache, key, _, value) => cache.set(key, value),
@@ -55,50 +55,56 @@ describe('over a store that reorders its calls', () => {
   ]
   const keys = ['a1', 'a2', 'b1']
 
-  it.each([1, 2, 3, 4, 5, 6, 7, 8])('changes that are not awaited end as in a local cache: seed %i', async (seed) => {
-    const random = randomBelow(seed)
-    const { cache } = openGatedCache(() => turnsOfTheLoop(random(4)))
-    const local = new TTLCache()
-    // The later seeds make many writes of one key, so that calls share rounds.
-    const isHot = seed > 4
-    for (let burst = 0; burst < 60; burst++) {
-      const steps = Array.from({ length: 2 + random(6) }, () => ({
-        call: calls[isHot && random(3) === 0 ? random(2) : random(calls.length)]!,
-        key: keys[isHot ? 0 : random(keys.length)]!,
-        tag: `t${random(2)}`,
-        value: random(1000),
-      }))
-      const run = async (each: TTLCache | typeof cache) => {
-        const answers = steps.map(({ call, key, tag, value }) => call(each, key, tag, value))
-        return [await each.getMany(keys), await Promise.all(answers)]
+  it.each([1, 2, 3, 4, 5, 6, 7, 8])(
+    'unawaited writes have the same results as in a local cache (seed %i)',
+    async (seed) => {
+      const random = randomBelow(seed)
+      const { cache } = openGatedCache(() => turnsOfTheLoop(random(4)))
+      const local = new TTLCache()
+      // The later seeds write one key many times, so that calls are coalesced.
+      const isHot = seed > 4
+      for (let burst = 0; burst < 60; burst++) {
+        const steps = Array.from({ length: 2 + random(6) }, () => ({
+          call: calls[isHot && random(3) === 0 ? random(2) : random(calls.length)]!,
+          key: keys[isHot ? 0 : random(keys.length)]!,
+          tag: `t${random(2)}`,
+          value: random(1000),
+        }))
+        const run = async (each: TTLCache | typeof cache) => {
+          const answers = steps.map(({ call, key, tag, value }) => call(each, key, tag, value))
+          return [await each.getMany(keys), await Promise.all(answers)]
+        }
+        const story = steps.map(({ call, key, tag }) => `${call} ${key} ${tag}`).join('\n')
+        expect(await run(cache), story).toEqual(await run(local))
       }
-      const story = steps.map(({ call, key, tag }) => `${call} ${key} ${tag}`).join('\n')
-      expect(await run(cache), story).toEqual(await run(local))
-    }
-  })
+    },
+  )
 
-  it.each([1, 2])('writes that invalidations make void leave what a local cache has: seed %i', async (seed) => {
-    const random = randomBelow(seed)
-    const { cache } = openGatedCache(() => turnsOfTheLoop(random(4)))
-    const local = new TTLCache()
-    const failing = () => Promise.reject(new Error('down'))
-    for (let burst = 0; burst < 60; burst++) {
-      const steps = Array.from({ length: 4 + random(12) }, (_, index) => ({
-        name: index % 2 === 0 ? 'set' : ['set', 'deleteByTag', 'expireByTag', 'expireByTag'][random(4)]!,
-        tag: random(8) === 0 ? 'u' : 't',
-      }))
-      const run = async (each: any) => {
-        await each.delete('k')
-        await Promise.all(
-          steps.map(({ name, tag }, i) => (name === 'set' ? each.set('k', i, { tags: [tag] }) : each[name](tag))),
-        )
-        return [await each.get('k'), await each.getOrSet('k', failing, { staleIfError: '1h' }).catch(() => 'gone')]
+  it.each([1, 2])(
+    'sets mixed with tag invalidations leave the same value as in a local cache (seed %i)',
+    async (seed) => {
+      const random = randomBelow(seed)
+      const { cache } = openGatedCache(() => turnsOfTheLoop(random(4)))
+      const local = new TTLCache()
+      const failing = () => Promise.reject(new Error('down'))
+      for (let burst = 0; burst < 60; burst++) {
+        const steps = Array.from({ length: 4 + random(12) }, (_, index) => ({
+          name: index % 2 === 0 ? 'set' : ['set', 'deleteByTag', 'expireByTag', 'expireByTag'][random(4)]!,
+          tag: random(8) === 0 ? 'u' : 't',
+        }))
+        const run = async (each: any) => {
+          await each.delete('k')
+          await Promise.all(
+            steps.map(({ name, tag }, i) => (name === 'set' ? each.set('k', i, { tags: [tag] }) : each[name](tag))),
+          )
+          return [await each.get('k'), await each.getOrSet('k', failing, { staleIfError: '1h' }).catch(() => 'gone')]
+        }
+        expect(await run(cache), JSON.stringify(steps)).toEqual(await run(local))
       }
-      expect(await run(cache), JSON.stringify(steps)).toEqual(await run(local))
-    }
-  })
+    },
+  )
 
-  it('calls that share a round emit their events in their order', async () => {
+  it('coalesced writes emit their events in call order', async () => {
     const { cache } = openGatedCache()
     const events: unknown[] = []
     cache.on('set', (_, value) => events.push(value))
@@ -111,7 +117,7 @@ describe('over a store that reorders its calls', () => {
     expect(events).toEqual([0, 1, 'deleted', 2, 3, 4, 'deleted', 5])
   })
 
-  it('a write keeps its place while an asynchronous schema checks it, and drops out if that refuses', async () => {
+  it('a write keeps its order during async schema validation, and is skipped if validation fails', async () => {
     const { cache } = openGatedCache()
     const validate = async (value: any) => {
       await turnsOfTheLoop(3)
@@ -128,8 +134,8 @@ describe('over a store that reorders its calls', () => {
   })
 })
 
-describe('queues stay short:', () => {
-  it('a thousand writes and reads of one key share a few turns', async () => {
+describe('queuing and coalescing concurrent calls:', () => {
+  it('a thousand deletes, sets, and gets of one key need fewer than 20 store writes', async () => {
     const { cache, calls } = openGatedCache()
     await Promise.all(
       Array.from({ length: 1000 }, (_, i) => [cache.delete('k'), cache.set('k', i), cache.get('k')]).flat(),
@@ -168,19 +174,19 @@ describe('queues stay short:', () => {
     expect(await cache.getOrSet('k', () => 'loaded', { staleWhileRevalidate: '1h' })).toBe(stale)
   })
 
-  it('but the value of an add never goes in a write, which a store may send twice', async () => {
+  it('an add is never merged into an unconditional write, which a store might send twice', async () => {
     const { cache, calls } = openGatedCache()
     await Promise.all([cache.set('k', 1), cache.set('k', 2), cache.take('k'), cache.add('k', 3)])
     expect(calls.map(({ method }) => method)).toEqual(['write', 'remove', 'read', 'replace'])
   })
 
-  it('a write between deleteByTag and expireByTag stays as a stale value', async () => {
+  it('a value written between deleteByTag and expireByTag remains available as stale', async () => {
     const { cache } = openGatedCache(({ subject }: any) => turnsOfTheLoop(subject.kind === 'delete-tags' ? 5 : 0))
     await Promise.all([cache.deleteByTag('t'), cache.set('k', 'stale', TAGGED), cache.expireByTag('t')])
     expect(await cache.getOrSet('k', () => 'new', { staleWhileRevalidate: '1h' })).toBe('stale')
   })
 
-  it('of a crowd of transactions that change one key, one commits and the others learn of the conflict together', async () => {
+  it('one of 100 transactions on a key commits, and the rest conflict within a few round trips', async () => {
     const { cache, roundTrips } = openCountingCache()
     await cache.set('stock', 100)
     const buy = () => cache.transaction(async (txn) => txn.set('stock', ((await txn.get('stock')) as number) - 1))
@@ -199,7 +205,7 @@ describe('queues stay short:', () => {
     expect(await keysOf(cache)).toHaveLength(101)
   })
 
-  it('transactions that read a key and transactions that change it do not take turns one by one', async () => {
+  it('100 transactions that read or write a shared key finish in fewer than 20 round trips', async () => {
     const { cache, roundTrips } = openCountingCache()
     await cache.set('stock', 100)
     const copy = (i: number) =>
@@ -209,7 +215,7 @@ describe('queues stay short:', () => {
     expect(await cache.get('stock')).toBe(99)
   })
 
-  it('a commit still comes between the calls for the keys that it has read', async () => {
+  it('a commit stays in call order with other operations on the keys that it read', async () => {
     const { cache } = openGatedCache(({ method }) => turnsOfTheLoop({ commit: 5, remove: 10 }[method] ?? 0))
     await cache.setMany({ from: 1, to: 0 })
     const [first, second] = [cache.transaction(), cache.transaction()]
@@ -222,7 +228,7 @@ describe('queues stay short:', () => {
     await deletion
   })
 
-  it('a slow tag invalidation holds up only the entries with its tag', async () => {
+  it('a slow tag invalidation blocks only the entries with that tag', async () => {
     const { open, opened } = gate()
     const { cache } = openGatedCache(({ method }) => (method === 'invalidate' ? opened : undefined))
     await cache.setMany([
@@ -239,7 +245,7 @@ describe('queues stay short:', () => {
     expect(await Promise.all([invalidation, read])).toEqual([undefined, undefined])
   })
 
-  it('a tag invalidation does not wait out a stuck change of an entry that it only may concern', async () => {
+  it('a tag invalidation stops waiting for a hung delete of a key whose tags are unknown', async () => {
     const clock = new ManualClock()
     const { open, opened } = gate()
     const { cache } = openGatedCache(({ method }) => (method === 'remove' ? opened : undefined), { clock })
@@ -253,10 +259,10 @@ describe('queues stay short:', () => {
   })
 })
 
-describe('a change that fails', () => {
+describe('a failed write', () => {
   const down = new CacheConnectionError('down')
 
-  it('because its turn comes too late removes the old value, after the earlier change', async () => {
+  it('that timed out in the queue removes the key after the earlier write completes', async () => {
     const clock = new ManualClock()
     const { open, opened } = gate()
     const { cache } = openGatedCache(({ method }) => (method === 'write' ? opened : undefined), { clock })
@@ -288,7 +294,7 @@ describe('a change that fails', () => {
     expect([await cache.get('k'), await cache.get('read')]).toEqual([undefined, 'kept'])
   })
 
-  it('removes the old value if the codec or the store refuses the new one', async () => {
+  it('removes the old value if the codec or the store rejects the new one', async () => {
     const { cache } = openGatedCache(undefined, { maxBytes: '1mb' })
     await cache.setMany({ a: 'old', b: 'old', c: 'old', d: 'old', e: 'old' })
     await expect(cache.set('a', never)).rejects.toThrow(CacheSerializationError)
@@ -299,7 +305,7 @@ describe('a change that fails', () => {
     expect(await keysOf(cache)).toEqual([])
   })
 
-  it('keeps the value if the call would not have replaced it, or its arguments are invalid', async () => {
+  it("keeps the old value if it's a touch, increment, or add, or has invalid arguments", async () => {
     const { cache } = openGatedCache(({ method }) =>
       /touch|increment/.test(method) ? Promise.reject(down) : undefined,
     )
@@ -317,7 +323,7 @@ it.each<[string, (cache: any) => Promise<unknown>]>([
   ['add', (cache) => cache.add('k', 1)],
   ['increment', (cache) => cache.increment('k')],
   ['a commit', (cache) => cache.transaction((txn: any) => txn.set('k', 1))],
-])('after %s, a call in an outage does not get the error of an earlier load', async (_, change) => {
+])('%s clears a cached loader error (errorTtl), so getOrSet loads again during an outage', async (_, change) => {
   let isDown = false
   const { cache } = openGatedCache(() => (isDown ? Promise.reject(new CacheConnectionError('down')) : undefined))
   cache.on('error', () => undefined)

@@ -1,5 +1,5 @@
 // @vitest-environment-options { "needsSqlite": true }
-/** Seeded models of a busy key over a store that loses answers and repeats its writes, as the Redis store does. */
+/** Seeded model tests of a hot key, on a store that loses responses and retries writes, as the Redis store does. */
 import { TTLCache } from '@mtaio/core'
 import { CacheConnectionError } from '@mtaio/exceptions'
 import { expect, it } from 'vitest'
@@ -8,7 +8,10 @@ import { openGatedCache, randomBelow, turnsOfTheLoop } from '#kit/faults/gated-s
 
 const SEEDS = [1, 2, 3, 4]
 
-/** Two clients of one file. A repeated `write` or `remove` lands after a pause in which the other client goes on. */
+/**
+ * Opens two clients of one file. A retried `write` or `remove` is applied after a pause, during which the other client
+ * continues.
+ */
 function openClients(random: (bound: number) => number) {
   const path = tempPath()
   const deliver = async (method: string, send: () => Promise<unknown>) => {
@@ -22,7 +25,7 @@ function openClients(random: (bound: number) => number) {
   return [0, 1].map(() => openGatedCache(() => turnsOfTheLoop(random(3)), { path, deliver }).cache)
 }
 
-it.each(SEEDS)('a token that was added is taken once at most: seed %i', async (seed) => {
+it.each(SEEDS)('an added token is taken at most once, despite lost responses and retries (seed %i)', async (seed) => {
   const random = randomBelow(seed)
   const clients = openClients(random)
   const taken: unknown[] = []
@@ -40,38 +43,39 @@ it.each(SEEDS)('a token that was added is taken once at most: seed %i', async (s
   expect(tokens).toEqual([...new Set(tokens)])
 })
 
-it.each(SEEDS)('an increment counts once if it succeeds, and once at most if it fails: seed %i', async (seed) => {
-  const random = randomBelow(seed)
-  const clients = openClients(random)
-  const sums: Promise<number | undefined>[] = []
-  const others: Promise<unknown>[] = []
-  for (let i = 0; i < 600; i++) {
-    const cache = clients[random(2)]!
-    const other = [() => cache.touch('k', 600), () => cache.add('k', 0), () => cache.get('k')][random(6)]
-    if (other) others.push(other().catch(() => undefined))
-    else sums.push(cache.increment('k').catch((error) => void expect(error.code).toBe('UNKNOWN_OUTCOME')))
-    if (random(3) === 0) await turnsOfTheLoop(random(5))
-  }
-  await Promise.all(others)
-  const counted = (await Promise.all(sums)).filter((sum) => sum !== undefined)
-  expect(counted.length).toBeLessThan(sums.length)
-  expect(counted).toEqual([...new Set(counted)])
-  // This store applies each call whose answer it loses.
-  expect(await clients[0]!.get('k')).toBeGreaterThanOrEqual(counted.length)
-  expect(await clients[0]!.get('k')).toBeLessThanOrEqual(sums.length)
-})
-
 it.each(SEEDS)(
-  'calls that keep coming while others are under way answer as a local cache does: seed %i',
+  'with lost responses, a successful increment counts once and a failed one at most once (seed %i)',
   async (seed) => {
     const random = randomBelow(seed)
-    const { cache } = openGatedCache(
-      () => turnsOfTheLoop(random(6)),
-      seed === 1 ? { encryption: Buffer.alloc(32, 1) } : {},
-    )
-    const local = new TTLCache()
-    // biome-ignore format: a table
-    const calls: ((cache: any, key: string, tags: string[], value: number) => Promise<unknown>)[] = [
+    const clients = openClients(random)
+    const sums: Promise<number | undefined>[] = []
+    const others: Promise<unknown>[] = []
+    for (let i = 0; i < 600; i++) {
+      const cache = clients[random(2)]!
+      const other = [() => cache.touch('k', 600), () => cache.add('k', 0), () => cache.get('k')][random(6)]
+      if (other) others.push(other().catch(() => undefined))
+      else sums.push(cache.increment('k').catch((error) => void expect(error.code).toBe('UNKNOWN_OUTCOME')))
+      if (random(3) === 0) await turnsOfTheLoop(random(5))
+    }
+    await Promise.all(others)
+    const counted = (await Promise.all(sums)).filter((sum) => sum !== undefined)
+    expect(counted.length).toBeLessThan(sums.length)
+    expect(counted).toEqual([...new Set(counted)])
+    // This store applies every call whose response it loses.
+    expect(await clients[0]!.get('k')).toBeGreaterThanOrEqual(counted.length)
+    expect(await clients[0]!.get('k')).toBeLessThanOrEqual(sums.length)
+  },
+)
+
+it.each(SEEDS)('a stream of overlapping calls returns the same results as a local cache (seed %i)', async (seed) => {
+  const random = randomBelow(seed)
+  const { cache } = openGatedCache(
+    () => turnsOfTheLoop(random(6)),
+    seed === 1 ? { encryption: Buffer.alloc(32, 1) } : {},
+  )
+  const local = new TTLCache()
+  // biome-ignore format: a table
+  const calls: ((cache: any, key: string, tags: string[], value: number) => Promise<unknown>)[] = [
     (cache, key, tags, value) => cache.set(key, value, { tags }),
     (cache, key, tags, value) => cache.add(key, value, { tags }),
     (cache, key, tags, value) => cache.add(key, `text ${value}`, { tags }),
@@ -85,20 +89,19 @@ it.each(SEEDS)(
     (cache, _, tags) => cache.expireByTag(tags),
     (cache, key, _, value) => (value % 2 ? cache.clear() : cache.deleteByPrefix(key)),
   ]
-    const keys = ['a', 'ab', 'b']
-    for (let burst = 0; burst < 25; burst++) {
-      const story: string[] = []
-      const [answers, expected]: Promise<unknown>[][] = [[], []]
-      for (let value = 0; value < 40; value++) {
-        const [index, key, tags] = [random(calls.length), keys[random(3)]!, [[], ['t'], ['u'], ['t', 'u']][random(4)]!]
-        story.push(`${value}: call ${index} of ${key} [${tags}]`)
-        answers!.push(calls[index]!(cache, key, tags, value))
-        expected!.push(calls[index]!(local, key, tags, value))
-        if (random(4) === 0) await turnsOfTheLoop(random(4))
-      }
-      answers!.push(cache.getMany(keys))
-      expected!.push(local.getMany(keys))
-      expect(await Promise.all(answers!), story.join('\n')).toEqual(await Promise.all(expected!))
+  const keys = ['a', 'ab', 'b']
+  for (let burst = 0; burst < 25; burst++) {
+    const story: string[] = []
+    const [answers, expected]: Promise<unknown>[][] = [[], []]
+    for (let value = 0; value < 40; value++) {
+      const [index, key, tags] = [random(calls.length), keys[random(3)]!, [[], ['t'], ['u'], ['t', 'u']][random(4)]!]
+      story.push(`${value}: call ${index} of ${key} [${tags}]`)
+      answers!.push(calls[index]!(cache, key, tags, value))
+      expected!.push(calls[index]!(local, key, tags, value))
+      if (random(4) === 0) await turnsOfTheLoop(random(4))
     }
-  },
-)
+    answers!.push(cache.getMany(keys))
+    expected!.push(local.getMany(keys))
+    expect(await Promise.all(answers!), story.join('\n')).toEqual(await Promise.all(expected!))
+  }
+})

@@ -1,5 +1,8 @@
 // @vitest-environment-options { "needsSqlite": true }
-/** How many round trips a call of a busy key waits for. The store answers only when the test lets a round trip pass. */
+/**
+ * Counts the round trips that a call on a hot key waits for. The store responds only when the test completes a round
+ * trip.
+ */
 import { promisify } from 'node:util'
 import { SessionStore } from '@mtaio/core/express-session'
 import { RateLimitStore } from '@mtaio/core/rate-limit'
@@ -10,13 +13,13 @@ import { openGatedCache, turnsOfTheLoop } from '#kit/faults/gated-store.js'
 
 type Call = (cache: any, index: number) => Promise<unknown>
 
-/** A line on which the store calls that are made together take one round trip. */
+/** A simulated connection on which concurrent store calls share one round trip. */
 class Line {
   #trips = 0
   #waiting: (() => void)[] = []
   readonly gate = () => new Promise<void>((resolve) => void this.#waiting.push(resolve))
 
-  /** Begins `perTrip` requests in each round trip. Returns the most round trips that one has taken. */
+  /** Starts `perTrip` requests per round trip, and returns how many round trips the slowest one took. */
   async slowest(count: number, perTrip: number, request: (index: number) => Promise<unknown>): Promise<number> {
     const took: number[] = []
     const failures: unknown[] = []
@@ -58,15 +61,15 @@ const CALLS: Record<string, Call> = {
   deleteByPrefix: (cache) => cache.deleteByPrefix('k'),
   clear: (cache) => cache.clear(),
 }
-/** A chain in which each pair waits for the one before takes more than 60. */
+/** If each pair waited for the previous one, it would take more than 60 round trips. */
 const MAX_TRIPS = 20
 
-describe('a call waits for a few round trips, at any rate:', () => {
-  it.each(Object.keys(CALLS))('%s with each other call of its key', async (name) => {
+describe('concurrent calls finish in a bounded number of round trips:', () => {
+  it.each(Object.keys(CALLS))('%s mixed with any other operation on the same key', async (name) => {
     const line = new Line()
     const { cache } = openGatedCache(line.gate)
     const tooSlow: string[] = []
-    // Calls that keep coming meet in both orders, so each pair is tried once.
+    // In a continuous stream, two calls occur in both orders, so each pair is tested only once.
     for (const [other, call] of Object.entries(CALLS).slice(Object.keys(CALLS).indexOf(name))) {
       for (const perTrip of [3, 90]) {
         const space = cache.namespace(`${Object.keys(CALLS).indexOf(other)}-${perTrip}`)
@@ -78,7 +81,7 @@ describe('a call waits for a few round trips, at any rate:', () => {
   })
 
   it.each(['set with a tag', 'add', 'increment', 'delete', 'take'])(
-    '%s of many keys with each invalidation',
+    '%s on many keys, mixed with each kind of invalidation',
     async (name) => {
       const line = new Line()
       const { cache } = openGatedCache(line.gate)
@@ -103,13 +106,13 @@ describe('a call waits for a few round trips, at any rate:', () => {
     ['increment with touch', 4, (cache, i) => Promise.all([cache.increment('k'), cache.touch('k', 60 + i)])],
     ['set with increment', 4, (cache, i) => Promise.all([cache.set('k', i), cache.increment('k')])],
     ['commits that only write one key', 2, CALLS['a commit that only writes']!],
-  ])('%s takes at most %i', async (_, most, call) => {
+  ])('%s, in at most %i round trips', async (_, most, call) => {
     const line = new Line()
     const { cache } = openGatedCache(line.gate)
     expect(await line.slowest(300, 10, (i) => call(cache, i))).toBeLessThanOrEqual(most)
   })
 
-  it('of 300 commits that also write keys of their own, the last one leaves its value', async () => {
+  it('300 commits that each write a shared and a unique key, where the last commit wins', async () => {
     const line = new Line()
     const { cache } = openGatedCache(line.gate)
     const commit = (i: number) => cache.transaction((txn) => txn.setMany({ k: i, [`own${i}`]: i }))
@@ -120,8 +123,8 @@ describe('a call waits for a few round trips, at any rate:', () => {
   })
 })
 
-describe('a rate limit with one key', () => {
-  it('takes 2 round trips, and 5 if the counter is also read', async () => {
+describe('a rate limiter with one hot key', () => {
+  it('counts each hit within 2 round trips, or 5 if the counter is also read', async () => {
     const line = new Line()
     const store = new RateLimitStore(openGatedCache(line.gate).cache)
     const hits: number[] = []
@@ -132,7 +135,7 @@ describe('a rate limit with one key', () => {
   })
 })
 
-describe('one session', () => {
+describe('a session under concurrent requests', () => {
   const cookie = () => ({ originalMaxAge: 60_000, expires: new Date(Date.now() + 60_000) })
   function openSessions(line: { gate: any }, path = tempPath(), clock?: ManualClock) {
     const { cache, calls } = openGatedCache(line.gate, { path, clock })
@@ -143,7 +146,7 @@ describe('one session', () => {
     return { get, set, touch, destroy, calls } as any
   }
 
-  it.each([50, 3])('that %i requests change in each round trip has its waiting saves merged', async (perTrip) => {
+  it.each([50, 3])('has its pending saves coalesced when %i requests change it per round trip', async (perTrip) => {
     const line = new Line()
     const { get, set } = openSessions(line)
     await line.slowest(1, 1, () => set('id', { cookie: cookie() }))
@@ -152,7 +155,7 @@ describe('one session', () => {
     await line.slowest(1, 1, async () => expect(await get('id')).toMatchObject({ i: 49 }))
   })
 
-  it('stays destroyed, wherever the logout stands among the waiting saves', async () => {
+  it('stays destroyed, wherever the logout falls among the pending saves', async () => {
     const line = new Line()
     const { get, set, destroy } = openSessions(line)
     for (const logout of [0, 1, 5, 9]) {
@@ -166,7 +169,7 @@ describe('one session', () => {
     }
   })
 
-  it('that eight processes only read is renewed once, and no process waits for the others', async () => {
+  it('is renewed within a few round trips when eight processes touch it', async () => {
     const [line, path] = [new Line(), tempPath()]
     const processes = Array.from({ length: 8 }, () => openSessions(line, path))
     await line.slowest(1, 1, () =>
@@ -176,7 +179,7 @@ describe('one session', () => {
     expect(await line.slowest(240, 8, (i) => processes[i % 8].touch('id', { cookie: cookie() }))).toBeLessThanOrEqual(8)
   })
 
-  it('is not written for a renewal of less than a second or a hundredth of its lifetime', async () => {
+  it("isn't written if a renewal adds less than both one second and 1% of its lifetime", async () => {
     const line = new Line()
     const { set, touch, calls } = openSessions(line, tempPath(), new ManualClock())
     const writesFor = async (before: number, after: number) => {
@@ -190,7 +193,7 @@ describe('one session', () => {
     expect(await writesFor(10_000, 10_200)).toBe(1)
   })
 
-  it('whose save keeps losing to another process has the waiting saves join it', async () => {
+  it("has pending saves merged into a save that's retrying after conflicts with another process", async () => {
     const path = tempPath()
     const other = openGatedCache(() => undefined, { path }).cache.namespace('session')
     const session = JSON.stringify({ cookie: cookie() })
@@ -214,9 +217,9 @@ describe('one session', () => {
   })
 })
 
-it('processes that all increment and touch one key lose no count, and none of them starves', async () => {
+it('processes that increment and touch the same key lose no increments, and none is starved', async () => {
   const [line, path] = [new Line(), tempPath()]
-  // While the clock stands still, no client pauses after a conflict.
+  // With a frozen clock, clients don't back off after a conflict.
   const clock = new ManualClock()
   const caches = Array.from({ length: 4 }, () => openGatedCache(line.gate, { path, clock }).cache)
   const pair = (i: number) => Promise.all([caches[i % 4]!.increment('k'), caches[i % 4]!.touch('k', 600 + i / 1000)])

@@ -12,7 +12,7 @@ function open() {
 
 type Setup = ReturnType<typeof open>
 
-it('follows an entry from live through stale to expired', async () => {
+it('explain reports a SQLite entry as live, then stale, then expired as time passes', async () => {
   const { clock, users } = open()
   await users.getOrSet('a', () => 'value', { ttl: '10ms', staleIfError: '20ms', jitter: 0, tags: ['x'] })
   expect(await explain(users, 'a')).toMatchObject({ state: 'live', ttl: 0.01, tags: ['x'], size: 5, replicas: [] })
@@ -23,7 +23,7 @@ it('follows an entry from live through stale to expired', async () => {
   expect((await explain(users, 'b')).state).toBe('absent')
 })
 
-it('tells an entry that has expired from one that was evicted, once their rows are gone', async () => {
+it('explain distinguishes an expired entry from an evicted one after their rows are removed', async () => {
   const [path, clock] = [tempPath(), new ManualClock()]
   const cache = openFile(path, { clock, maxBytes: '256kb' })
   await cache.set('short', 1, '1ms')
@@ -48,7 +48,7 @@ it.each<[string, (setup: Setup) => unknown, object, string]>([
   ['clear', ({ users }) => users.clear(), { state: 'absent' }, "'shop:\0/users' was cleared"],
   ['clear above', ({ cache }) => cache.clear(), { state: 'absent' }, "'shop:\0' was cleared"],
   ['damage', ({ path }) => openRaw(path).exec("UPDATE entries SET record = x'00'"), { state: 'unreadable' }, 'damaged'],
-])('tells what %s has done', async (_name, change, facts, reason) => {
+])("explain reports a SQLite entry's state and its cause after %s", async (_name, change, facts, reason) => {
   const setup = open()
   await setup.users.set('a:1', 1, { tags: ['x', 'y'] })
   await change(setup)
@@ -59,7 +59,7 @@ it.each([
   ['delete-tag', 'mtaio/:x', { state: 'invalidated', by: { kind: 'tag', tag: 'x' } }],
   ['prefix', 'mtaio/', { state: 'invalidated', by: { kind: 'clear', namespace: 'mtaio' } }],
   ['prefix', 'mtaio/:a', { state: 'deleted', by: { kind: 'prefix', prefix: 'a' } }],
-])('names an invalidation that has not reached the row yet: %s %s', async (kind, name, facts) => {
+])("explain reports an unfinished invalidation that hasn't removed the row yet: %s %s", async (kind, name, facts) => {
   const path = tempPath()
   const cache = openFile(path, { clock: new ManualClock() })
   await cache.set('a', 1, { tags: ['x'] })

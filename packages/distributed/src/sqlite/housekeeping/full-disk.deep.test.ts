@@ -1,7 +1,8 @@
 // @vitest-environment-options { "needsSqlite": true }
 /**
- * A process on a disk of 8 MiB: a tmpfs in a namespace of its own, which Linux lets any user mount. Where that is not allowed, a limit
- * on the size of files stands in for it. SQLite cannot tell that limit from a failing disk, so calls then fail with `FILE_IO` at times.
+ * Runs a process on an 8 MiB disk: a tmpfs in its own mount namespace, which Linux lets any user create. If that isn't
+ * allowed, a file size limit is used instead. SQLite can't distinguish that limit from a failing disk, so calls then
+ * sometimes fail with `FILE_IO`.
  */
 import { spawnSync } from 'node:child_process'
 import { tmpdir } from 'node:os'
@@ -47,7 +48,7 @@ async function run(disk: 'tmpfs' | 'limit', code: string, kibibytes = 8192): Pro
 }
 
 describe.each(canMount ? (['tmpfs', 'limit'] as const) : (['limit'] as const))('on a small disk (%s)', (disk) => {
-  it('the cache evicts before maxBytes, and goes on storing, deleting and clearing', async () => {
+  it('the cache evicts before reaching maxBytes, so writes, deletes, and clear keep working', async () => {
     const { codes, ...facts } = await run(
       disk,
       `const cache = open()
@@ -60,7 +61,7 @@ describe.each(canMount ? (['tmpfs', 'limit'] as const) : (['limit'] as const))('
     expect(codes).toEqual(disk === 'tmpfs' ? [] : codes.slice(0, 5).fill('FILE_IO'))
   })
 
-  it('a value that can never fit is refused, and evicts nothing', async () => {
+  it('a value larger than the disk is rejected without evicting other entries', async () => {
     const facts = await run(
       disk,
       `const cache = open()
@@ -72,7 +73,7 @@ describe.each(canMount ? (['tmpfs', 'limit'] as const) : (['limit'] as const))('
     expect(facts).toEqual({ codes: [disk === 'tmpfs' ? 'DISK_FULL' : 'FILE_IO'], left: 109 })
   })
 
-  it('a start without any room says so, and loads go on', async () => {
+  it("start() rejects if there's no free space, but getOrSet still returns loaded values", async () => {
     const facts = await run(
       disk,
       `fillDisk()
@@ -93,7 +94,7 @@ describe.each(canMount ? (['tmpfs', 'limit'] as const) : (['limit'] as const))('
       'await cache.clear(); await cache.close(); cache = open(); await write(cache, 0, 50); await cache.close(); cache = open(); await cache.start()',
       1,
     ],
-  ])('another program fills the disk while the cache %s, and the cache recovers', async (_state, prepare, kept) => {
+  ])('the cache recovers if another program fills the disk while the cache %s', async (_state, prepare, kept) => {
     const { codes, ...facts } = await run(
       disk,
       `let cache = open()
@@ -109,7 +110,7 @@ describe.each(canMount ? (['tmpfs', 'limit'] as const) : (['limit'] as const))('
     expect(codes).toEqual(disk === 'tmpfs' ? [] : codes.slice(0, 5).fill('FILE_IO'))
   })
 
-  it('a large value gets its room by eviction', async () => {
+  it('the cache evicts entries to make room for a large value', async () => {
     const facts = await run(
       disk,
       `const cache = open()
@@ -122,8 +123,8 @@ describe.each(canMount ? (['tmpfs', 'limit'] as const) : (['limit'] as const))('
   })
 })
 
-describe.runIf(canMount)('a full disk costs no more than it must', () => {
-  it.each([50, 500])('reads and housekeeping remove none of %i entries', async (entries) => {
+describe.runIf(canMount)('when the disk is full or nearly full', () => {
+  it.each([50, 500])('reads and background maintenance keep all %i entries', async (entries) => {
     const facts = await run(
       'tmpfs',
       `let cache = open()
@@ -140,7 +141,7 @@ describe.runIf(canMount)('a full disk costs no more than it must', () => {
     expect(facts).toEqual({ codes: [], lost: 0, discards: [] })
   })
 
-  /** A file without a reserve, whose log has no room: not even an eviction can be written. */
+  /** A file with no reserved space and no room in its WAL, so that not even an eviction can be written. */
   const STUCK = `let cache = open()
     await write(cache, 0, 50)
     await cache.close()
@@ -148,7 +149,7 @@ describe.runIf(canMount)('a full disk costs no more than it must', () => {
     await cache.start()
     fillDisk()`
 
-  it('writes wait for a disk that is full for a moment', async () => {
+  it('writes wait and then succeed if space is freed shortly afterward', async () => {
     const facts = await run(
       'tmpfs',
       `${STUCK}
@@ -159,7 +160,7 @@ describe.runIf(canMount)('a full disk costs no more than it must', () => {
     expect(facts).toEqual({ codes: [], left: 51, discards: [] })
   })
 
-  it('a write that deletes nothing fails, and the entries stay', async () => {
+  it('writes of new keys fail with DISK_FULL, and existing entries are kept', async () => {
     const facts = await run(
       'tmpfs',
       `${STUCK}
@@ -171,7 +172,7 @@ describe.runIf(canMount)('a full disk costs no more than it must', () => {
     expect(facts).toEqual({ codes: ['DISK_FULL', 'DISK_FULL'], left: 50, loaded: 'loaded', discards: [] })
   })
 
-  it('a refused transaction changes nothing, and a refused set removes its old value', async () => {
+  it('a rejected transaction changes nothing, and a rejected set removes the old value', async () => {
     const facts = await run(
       'tmpfs',
       `${STUCK}
@@ -185,7 +186,7 @@ describe.runIf(canMount)('a full disk costs no more than it must', () => {
     expect(facts).toEqual({ codes: ['DISK_FULL', 'DISK_FULL'], left: [10_000, 10_000, 0] })
   })
 
-  it('refused writes of new keys queue no deletions, which would overflow and clear the cache', async () => {
+  it("rejected writes of new keys don't queue deletions, which could overflow and clear the cache", async () => {
     const facts = await run(
       'tmpfs',
       `${STUCK}
@@ -204,12 +205,12 @@ describe.runIf(canMount)('a full disk costs no more than it must', () => {
       'a minute without any write',
       "await attempt(cache.increment('n')); const { now } = Date; Date.now = () => now() + 60_000; await cache.increment('n')",
     ],
-  ])('%s starts the cache anew, which is an event', async (_cause, code) => {
+  ])('%s resets the cache to an empty file and emits DISK_FULL', async (_cause, code) => {
     const facts = await run('tmpfs', `${STUCK}\n${code}\nprint({ kept: await cache.has('k2'), discards })`)
     expect(facts).toMatchObject({ kept: false, discards: ['DISK_FULL'] })
   })
 
-  it('a write evicts about what it needs', async () => {
+  it('writes evict only about as much as they need', async () => {
     const facts = await run(
       'tmpfs',
       `const cache = open()
@@ -226,7 +227,7 @@ describe.runIf(canMount)('a full disk costs no more than it must', () => {
   it.each([
     ['large', 10_000],
     ['small', 10],
-  ])('a backup stops the writes of %s values before the log has filled the disk', async (_size, bytes) => {
+  ])('writes of %s values are rejected during a backup, before the WAL fills the disk', async (_size, bytes) => {
     const facts = await run(
       'tmpfs',
       `const cache = open()

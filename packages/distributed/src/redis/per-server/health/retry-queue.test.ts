@@ -24,8 +24,8 @@ function setUp() {
   return { node, missedWrites, sent, add, deliver }
 }
 
-describe('hints', () => {
-  it('hold back the reads that they concern, until they are delivered', async () => {
+describe("a server's retry queue", () => {
+  it('blocks reads of the affected keys, tags, and prefixes until their writes are delivered', async () => {
     const { node, missedWrites, add, deliver } = setUp()
     const held = () => [
       missedWrites.concern('key', []),
@@ -43,7 +43,7 @@ describe('hints', () => {
     expect([missedWrites.hasInvalidations, ...held()]).not.toContain(true)
   })
 
-  it('hold back a marker while any of its hints is left', async () => {
+  it('blocks reads of a tag while any invalidation of that tag is still queued', async () => {
     const { missedWrites, add, deliver } = setUp()
     add('expired tag', { marker: 'tag' })
     add('deleted tag', { marker: 'tag' }, errorWith('ECONNRESET'))
@@ -51,7 +51,7 @@ describe('hints', () => {
     expect([missedWrites.size, missedWrites.concern(undefined, ['tag'])]).toEqual([1, true])
   })
 
-  it('keep the newer one of two with one id, and else the later one', async () => {
+  it('keeps the newer version of two writes with the same ID, or else the one queued last', async () => {
     const { add, deliver } = setUp()
     const arrived: string[] = []
     const pairs = { newer: [at(1), at(2)], older: [at(2), at(1)], same: [at(1), at(1)], unknown: [at(2), undefined] }
@@ -62,7 +62,7 @@ describe('hints', () => {
     expect(arrived).toEqual(['newer 1', 'older 0', 'same 1', 'unknown 1'])
   })
 
-  it('keep one in each lane of a key, and hold back its reads while any is left', async () => {
+  it("keeps one write of each kind per key, and blocks the key's reads while any remains", async () => {
     for (const last of ['failed', 'conditional', undefined] as const) {
       const { missedWrites, sent, add, deliver } = setUp()
       for (const lane of ['failed', 'conditional', undefined] as const) {
@@ -74,7 +74,7 @@ describe('hints', () => {
     }
   })
 
-  it('keep the walk that began later', async () => {
+  it('keeps only the most recently started deletion of a prefix', async () => {
     const { add, deliver } = setUp()
     const arrived: string[] = []
     for (const beganAt of [1, 3, 2]) add('prefix', { beganAt, onArrived: () => arrived.push(`began at ${beganAt}`) })
@@ -82,7 +82,7 @@ describe('hints', () => {
     expect(arrived).toEqual(['began at 3'])
   })
 
-  it('keep one that is dated when sent, and repeat it for a later one that comes while it is under way', async () => {
+  it("resends an invalidation that's timestamped on send if another is queued while it's in flight", async () => {
     const { missedWrites, sent, add, deliver } = setUp()
     const send = vi.fn(async () => undefined)
     add('tag', { isLast: true, isDatedWhenSent: true, send })
@@ -93,7 +93,7 @@ describe('hints', () => {
     expect([send.mock.calls.length, sent, missedWrites.size]).toEqual([2, [], 0])
   })
 
-  it('replace one that removes pages if its date is fixed, or if the later one is dated when sent, too', async () => {
+  it('replaces a queued parent-entry invalidation unless it alone is timestamped on send', async () => {
     const { add, deliver } = setUp()
     const arrived: string[] = []
     add('fixed', { isLast: true, onArrived: () => arrived.push('earlier') })
@@ -104,7 +104,7 @@ describe('hints', () => {
     expect(arrived).toEqual(['later', 'later'])
   })
 
-  it('are delivered with the invalidations first, and each once', async () => {
+  it('delivers invalidations before key writes, and sends each only once', async () => {
     const { missedWrites, sent, add, deliver } = setUp()
     add('key')
     add('tag', { marker: 'tag' })
@@ -114,7 +114,7 @@ describe('hints', () => {
     expect([sent, missedWrites.size]).toEqual([['tag', 'clear', 'key'], 0])
   })
 
-  it('are followed by those that remove pages, which stay until all others have arrived', async () => {
+  it('sends parent-entry invalidations last, and keeps them until all other writes are delivered', async () => {
     const { missedWrites, sent, add, deliver } = setUp()
     const onArrived = vi.fn()
     add('pages', { marker: 'pages', isLast: true, onArrived })
@@ -130,14 +130,14 @@ describe('hints', () => {
     expect([sent.slice(3), missedWrites.size, onArrived.mock.calls.length]).toEqual([['part', 'pages'], 0, 1])
   })
 
-  it('deliver one that has replaced another while that was under way', async () => {
+  it('delivers a write that replaced one that was in flight', async () => {
     const { missedWrites, sent, add, deliver } = setUp()
     add('key', { version: at(1), send: async () => void add('key', { version: at(2) }) })
     await deliver()
     expect([sent, missedWrites.size]).toEqual([['key'], 0])
   })
 
-  it('stay where the node fails, and go where it refuses them for good', async () => {
+  it('keeps writes after recoverable errors, and drops them after permanent errors', async () => {
     const { node, missedWrites, add, deliver } = setUp()
     const onArrived = vi.fn()
     const passing = ['OOM', 'NOPERM', 'ERR', 'WRONGPASS']
@@ -151,7 +151,7 @@ describe('hints', () => {
     expect([missedWrites.size, missedWrites.failure]).toEqual([0, undefined])
   })
 
-  it('are tried one at a time and in turns after a refusal, until one arrives', async () => {
+  it('retries rejected writes one at a time, round-robin, until one succeeds', async () => {
     const { missedWrites, sent, add, deliver } = setUp()
     for (const id of ['a', 'b']) add(id, {}, errorWith('ERR'))
     for (let i = 0; i < 4; i++) await deliver()
@@ -161,7 +161,7 @@ describe('hints', () => {
     expect([sent, missedWrites.size]).toEqual([['c', 'a', 'b', 'd'], 2])
   })
 
-  it('are tried one at a time also if they have arrived too early before, and are refused now', async () => {
+  it('retries rejected parent-entry invalidations one at a time, even if an early send succeeded', async () => {
     const { missedWrites, sent, add, deliver } = setUp()
     let refusal: CacheError | undefined
     const sendOf = (id: string) => async () => {
@@ -182,7 +182,7 @@ describe('hints', () => {
   it.each([
     ['go on past a shard that is down', true, 1],
     ['stop when the node is down', false, 1000 - 255],
-  ])('%s', async (_, isUp, left) => {
+  ])('lets deliveries %s', async (_, isUp, left) => {
     const { node, missedWrites, add, deliver } = setUp()
     for (let i = 0; i < 1000; i++) add(`k${i}`, {}, i === 0 ? errorWith('CLUSTERDOWN') : undefined)
     node.isUp = isUp
@@ -190,7 +190,7 @@ describe('hints', () => {
     expect(missedWrites.size).toBe(left)
   })
 
-  it('move to another address of the same node, and are delivered there', async () => {
+  it("moves its writes to the queue for the server's new address, which delivers them", async () => {
     const [from, to] = [setUp(), setUp()]
     from.add('tag', { marker: 'tag' })
     from.missedWrites.moveTo(to.missedWrites)
@@ -202,8 +202,8 @@ describe('hints', () => {
   })
 })
 
-describe('more hints than a node may have', () => {
-  it('are reported, so that some are removed', () => {
+describe('an overflowing retry queue', () => {
+  it('calls onOverflow to make room only once it exceeds its limit', () => {
     const { node, missedWrites, add } = setUp()
     node.onOverflow.mockImplementation(() => missedWrites.remove(missedWrites.list()[0]!))
     add('tag', { marker: 'tag' })
@@ -213,7 +213,7 @@ describe('more hints than a node may have', () => {
     expect([missedWrites.size, missedWrites.concern(undefined, ['tag'])]).toEqual([MAX_MISSED_WRITES, false])
   })
 
-  it('call an overflow repeated until a delivery has succeeded', async () => {
+  it('reports further overflows as repeats until a delivery succeeds', async () => {
     const { node, missedWrites, add, deliver } = setUp()
     node.isUp = false
     node.onOverflow.mockImplementation(() => missedWrites.remove(missedWrites.list().at(-1)!))
@@ -227,13 +227,13 @@ describe('more hints than a node may have', () => {
     expect(node.onOverflow.mock.calls).toEqual([[false], [true], [false]])
   })
 
-  it('stay bounded if nobody makes room', () => {
+  it('stays within its limit even if onOverflow removes nothing', () => {
     const { missedWrites, add } = setUp()
     for (let i = 0; i < MAX_MISSED_WRITES + 10; i++) add(`prefix ${i}`, { concerns: () => false })
     expect(missedWrites.size).toBe(MAX_MISSED_WRITES)
   })
 
-  it('are replaced by a write of many steps, which holds up no other write', async () => {
+  it('delivers other writes between the steps of a cleanup scan', async () => {
     const { missedWrites, sent, add, deliver } = setUp()
     missedWrites.add({
       id: 'walk',

@@ -3,7 +3,7 @@ import type { ReplicaSet } from '../../replicas/replica-set.js'
 import { HitReporter, MIN_READS, REPORT_INTERVAL, SLOW_INTERVAL } from './reporter.js'
 import { decodeReports, encodeReports, MAX_REPORTS, REPORT_LIFE } from './reports.js'
 
-/** A server with one key, and a client whose calls the test makes. */
+/** Creates a fake server with one key, and a reporter whose cache calls the test simulates. */
 function setUp(stored: string | null = null, random = () => 0) {
   const server = { stored, commands: [] as string[][], refusal: undefined as Error | undefined }
   let now = 0
@@ -33,8 +33,8 @@ function setUp(stored: string | null = null, random = () => 0) {
   return { server, namespaces, callAfter }
 }
 
-describe('a client', () => {
-  it('reports what all namespaces have counted since its last report, also after resetStats', async () => {
+describe("a client's hit rate reporter", () => {
+  it("reports all namespaces' hits and misses since its last report, even after resetStats", async () => {
     const { server, namespaces, callAfter } = setUp()
     namespaces[0]!.hits = 60
     namespaces.push({ hits: 15, misses: 25 })
@@ -46,13 +46,13 @@ describe('a client', () => {
     expect(await callAfter(3000)).toEqual([{ client: 7, at: 5000, duration: 3000, hits: 40, misses: 20 }])
   })
 
-  it('waits a random time more, so that clients do not overwrite each other every time', async () => {
+  it("adds jitter to its interval, so that clients don't keep overwriting each other's reports", async () => {
     const { namespaces, callAfter } = setUp(null, () => 0.5)
     namespaces[0]!.hits = 100
     expect([await callAfter(REPORT_INTERVAL), await callAfter(250)]).toMatchObject([[], [{ hits: 100 }]])
   })
 
-  it('sends nothing without reads, and few reads once a minute', async () => {
+  it('sends nothing without reads, and reports only once a minute when there are few', async () => {
     const { server, namespaces, callAfter } = setUp()
     await callAfter(SLOW_INTERVAL)
     namespaces[0]!.misses = MIN_READS - 1
@@ -68,13 +68,13 @@ describe('a client', () => {
     expect(server.commands).toEqual([])
   })
 
-  it('keeps the current lines of others, and drops old and damaged ones', async () => {
+  it("keeps other clients' recent reports, and drops outdated or malformed ones", async () => {
     const { namespaces, callAfter } = setUp('1 19000 2000 5 5 more\n2 1000 2000 5 5\nnonsense\n3 19000 0 5 5')
     namespaces[0]!.hits = 100
     expect((await callAfter(20_000)).map(({ client }) => client)).toEqual([1, 7])
   })
 
-  it.each(['the list is full', 'the server refuses'])('pauses for a minute if %s', async (why) => {
+  it.each(['the list is full', 'the server refuses'])('stops reporting for a minute if %s', async (why) => {
     const others = Array.from({ length: MAX_REPORTS }, (_, i) => ({
       client: 100 + i,
       at: 0,

@@ -1,6 +1,6 @@
 import { unstable_cache } from 'next/cache'
 
-/** Rendered when it is first asked for, then kept for an hour. */
+/** Rendered on the first request, then cached for an hour. */
 export const revalidate = 3600
 
 const tagged = unstable_cache(async () => 'tagged', ['tagged'], { tags: ['isr'] })

@@ -1,4 +1,4 @@
-/** Rendered when it is first asked for, then kept. Both applications have this route, as two builds of one would. */
+/** Rendered on the first request, then cached. Both applications have this route, like two builds of one application. */
 export const generateStaticParams = () => []
 
 export default function Page() {

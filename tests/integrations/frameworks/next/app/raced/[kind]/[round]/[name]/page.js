@@ -1,6 +1,6 @@
 import { cacheTag } from 'next/cache'
 
-/** Rendered when it is first asked for, then kept. The pages of one round share their data. */
+/** Rendered on the first request, then cached. The pages of one round share their data. */
 export const generateStaticParams = () => []
 
 async function fetched(round) {
