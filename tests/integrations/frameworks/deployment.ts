@@ -50,7 +50,7 @@ export async function deploy(kind: string) {
       const body = code
         .replace(/^import type .*/gm, '')
         .replace(/^import { type \w+,/gm, 'import {')
-        .replace(/^import (.*) from (.*)/gm, 'const $1 = await load($2)')
+        .replace(/^import (.*) from ('.*?')/gm, 'const $1 = await load($2)')
         .replace(/^export /gm, '')
         .replace(/\n\/\/ (.*)\n$/, (_, usage: string) => `\nreturn ${usage.replace('…', '...rest')}`)
       return evaluate(body, { load, ...names })
