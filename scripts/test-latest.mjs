@@ -27,6 +27,8 @@ const KEEP_RANGE = [
   /^(prisma|@prisma\/.*)@\^7/,
   // Apollo Server and @nestjs-cls/transactional don't accept later major versions of these peers.
   /^(graphql|nestjs-cls)@/,
+  // The recipe for shared queues works around a problem that p-queue 10 no longer has.
+  /^p-queue@/,
   // The core package tests undici 7, and the root tests the newest version.
   /^undici@\^7/,
 ]
