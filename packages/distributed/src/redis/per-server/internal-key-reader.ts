@@ -35,19 +35,19 @@ export class InternalKeyReader {
     const keys = [...this.#batch!.keys]
     this.#batch = undefined
     const options = { deadline: server.probeDeadline, background: true }
-    const answers = new Map<string, Promise<CommandResult>>()
+    const results = new Map<string, Promise<CommandResult>>()
     for (const group of server.layout.groupsOf(keys)) {
-      const answer = server.request([group.length === 1 ? 'GET' : 'MGET', ...group], options)
+      const result = server.request([group.length === 1 ? 'GET' : 'MGET', ...group], options)
       for (const [i, key] of group.entries()) {
-        answers.set(key, group.length === 1 ? answer : answer.then((all) => this.#itemOf(all, i)))
+        results.set(key, group.length === 1 ? result : result.then((all) => this.#itemOf(all, i)))
       }
     }
-    return answers
+    return results
   }
 
-  #itemOf(answer: CommandResult, index: number): CommandResult {
-    if (answer.error !== undefined) return answer
-    const reply = Array.isArray(answer.reply) ? answer.reply[index] : undefined
+  #itemOf(result: CommandResult, index: number): CommandResult {
+    if (result.error !== undefined) return result
+    const reply = Array.isArray(result.reply) ? result.reply[index] : undefined
     return reply === undefined ? { error: unexpectedReplyError(this.server.id), mayHaveRun: true } : { reply }
   }
 }

@@ -44,19 +44,19 @@ export class RecordSizes {
   async #areLonger(keys: readonly string[], limit: string, deadline: number): Promise<boolean[] | undefined> {
     if (this.canUseScript && this.server.layout.groupsOf(keys).length === 1) {
       const command = ['EVAL', FIND_LONGER.text, String(keys.length), ...keys, limit]
-      const [answer] = (await this.#send([command], deadline)) ?? []
-      if (answer === undefined) return undefined
-      if (Array.isArray(answer.reply)) {
-        const longer = new Set(answer.reply.map(Number))
+      const [result] = (await this.#send([command], deadline)) ?? []
+      if (result === undefined) return undefined
+      if (Array.isArray(result.reply)) {
+        const longer = new Set(result.reply.map(Number))
         return keys.map((_, i) => longer.has(i))
       }
-      this.canUseScript = isTransient(answer.error)
+      this.canUseScript = isTransient(result.error)
     }
     const commands = keys.map((key) => ['GETRANGE', key, limit, limit])
-    const answers = await this.#send(commands, deadline)
+    const results = await this.#send(commands, deadline)
     // WRONGTYPE isn't a failure: reads treat a non-string key as missing, so it counts as small.
-    if (answers?.some(({ error }) => error !== undefined && error.code !== 'WRONGTYPE')) return undefined
-    return answers?.map(({ reply }) => reply instanceof Uint8Array && reply.length > 0)
+    if (results?.some(({ error }) => error !== undefined && error.code !== 'WRONGTYPE')) return undefined
+    return results?.map(({ reply }) => reply instanceof Uint8Array && reply.length > 0)
   }
 
   /**
@@ -65,9 +65,9 @@ export class RecordSizes {
    */
   async #send(commands: readonly Command[], deadline: number): Promise<CommandResult[] | undefined> {
     const { server } = this
-    const answers = await server.untilDown((onSlow) =>
+    const results = await server.untilDown((onSlow) =>
       Promise.all(commands.map((command) => server.request(command, { deadline }, onSlow))),
     )
-    return Array.isArray(answers) ? answers : undefined
+    return Array.isArray(results) ? results : undefined
   }
 }

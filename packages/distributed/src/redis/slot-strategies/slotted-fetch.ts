@@ -52,27 +52,27 @@ function fetchOne(
   }
   const far = [...markerKeys.filter((marker) => !near.includes(marker)), ...moreKeys]
   const readFar = (marker: string): Promise<CommandResult> => {
-    const answer = shared?.get(marker) ?? server.request(['MGET', marker], { deadline })
-    shared?.set(marker, answer)
-    return answer
+    const result = shared?.get(marker) ?? server.request(['MGET', marker], { deadline })
+    shared?.set(marker, result)
+    return result
   }
   const nearKeys = key !== undefined && headBytes === 0 ? [...near, key] : near
-  const answers = [
+  const results = [
     headBytes > 0 ? requestHeader(server, fetch) : null,
     nearKeys.length > 0 ? server.request(['MGET', ...nearKeys], { deadline, isSplittable: true }) : { reply: [] },
     Promise.all(far.map(readFar)),
   ] as const
-  void Promise.all(answers).then(([head, nearAnswer, farAnswers]: [Header, CommandResult, CommandResult[]]) => {
-    if (head instanceof Error) return deliver(fetch, head)
-    const values = nearAnswer.error ?? valuesIn(server, nearAnswer.reply, nearKeys.length)
+  void Promise.all(results).then(([header, nearResult, farResults]: [Header, CommandResult, CommandResult[]]) => {
+    if (header instanceof Error) return deliver(fetch, header)
+    const values = nearResult.error ?? valuesIn(server, nearResult.reply, nearKeys.length)
     if (values instanceof Error) return deliver(fetch, values)
     const markers = new Map<string, Marker | null>(format.decodeMarkers(near, values))
     let failure: CacheError | undefined
-    for (const [i, { reply, error }] of farAnswers.entries()) {
+    for (const [i, { reply, error }] of farResults.entries()) {
       const found = error ?? markersInReply(server, format, [far[i]!], reply)
       if (found instanceof Error) failure = found
       else for (const [marker, value] of found) markers.set(marker, value)
     }
-    deliver(fetch, { bytes: head ?? values[near.length] ?? null, markers, isAtomic: false, failure })
+    deliver(fetch, { bytes: header ?? values[near.length] ?? null, markers, isAtomic: false, failure })
   })
 }

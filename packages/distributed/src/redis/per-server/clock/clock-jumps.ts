@@ -29,7 +29,7 @@ export class ClockJumpDetector {
   constructor(
     private readonly clock: Pick<Clock, 'now'>,
     private readonly wallNow: () => number,
-    private readonly onGap: (gap: ClockJump) => void,
+    private readonly onGap: (jump: ClockJump) => void,
   ) {
     this.#lookedAt = clock.now()
     this.#lead = wallNow() - this.#lookedAt

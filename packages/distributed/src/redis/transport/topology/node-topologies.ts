@@ -80,9 +80,9 @@ export class NodeTopologies {
     else if (sentinel !== undefined) this.nodes.set(id, new SentinelMaster(address, sentinel, context))
     else if (address.isDirect && client === undefined) this.nodes.set(id, new SingleServer(address, context))
     else {
-      const decide = (finding: Finding, options: SendOptions): Promise<void> => this.decide(detection, finding, options)
-      const detection: TopologyDetector = new TopologyDetector(address, this.namespace, context, decide)
-      this.nodes.set(id, detection)
+      const decide = (finding: Finding, options: SendOptions): Promise<void> => this.decide(detector, finding, options)
+      const detector: TopologyDetector = new TopologyDetector(address, this.namespace, context, decide)
+      this.nodes.set(id, detector)
     }
   }
 
@@ -95,38 +95,38 @@ export class NodeTopologies {
     return true
   }
 
-  private async decide(detection: TopologyDetector, finding: Finding, options: SendOptions): Promise<void> {
-    const { id } = detection.address
+  private async decide(detector: TopologyDetector, finding: Finding, options: SendOptions): Promise<void> {
+    const { id } = detector.address
     // Detection is over if the node was removed, or if probing another address has already determined its topology.
-    const isOver = (): boolean => this.nodes.get(id) !== detection
+    const isOver = (): boolean => this.nodes.get(id) !== detector
     if (isOver()) return
-    if (finding.kind === 'server') return this.use(detection.single, [detection])
-    const others = this.othersThan(detection, finding)
+    if (finding.kind === 'server') return this.use(detector.single, [detector])
+    const others = this.othersThan(detector, finding)
     const findings: Finding[] = []
     const probes = others.map(async (other) => findings.push(await other.find(options)))
     await Promise.race([Promise.allSettled(probes), this.tracker.pause(OTHERS_TIMEOUT)])
     if (isOver()) return
     if (!findings.every((other) => isSameNode(finding, other))) throw notAloneError(id, finding.kind)
-    const detections = [detection, ...this.othersThan(detection, finding)]
+    const detectors = [detector, ...this.othersThan(detector, finding)]
     this.isSlotted = finding.kind !== 'sentinel'
     if (finding.kind !== 'sentinel') this.hashing = finding.hashing
-    this.use(this.create(finding, detections), detections)
+    this.use(this.create(finding, detectors), detectors)
   }
 
   /** @throws CacheConfigError if one of the other nodes can't be a seed address for the same deployment */
-  private othersThan(detection: TopologyDetector, { kind }: Finding): TopologyDetector[] {
-    const others = [...this.nodes.values()].filter((other) => other !== detection)
+  private othersThan(detector: TopologyDetector, { kind }: Finding): TopologyDetector[] {
+    const others = [...this.nodes.values()].filter((other) => other !== detector)
     const isAddress = (other: Dispatcher): other is TopologyDetector =>
       other instanceof TopologyDetector && !other.address.client
     if (others.every(isAddress) && (kind !== 'slotted' || others.length === 0)) return others
-    throw notAloneError(detection.address.id, kind)
+    throw notAloneError(detector.address.id, kind)
   }
 
   /** @param detections - One per address of the node, starting with the one whose probe produced `finding`. */
-  private create(finding: Finding, detections: readonly TopologyDetector[]): Topology {
-    const addresses = detections.map(({ address }) => address)
+  private create(finding: Finding, detectors: readonly TopologyDetector[]): Topology {
+    const addresses = detectors.map(({ address }) => address)
     const first = addresses[0]!
-    let topology: Topology = detections[0]!.single
+    let topology: Topology = detectors[0]!.single
     const context = this.contextOf(first.id, () => this.idsOf(topology))
     if (finding.kind === 'cluster') topology = new RedisCluster({ ...finding, seeds: addresses }, context)
     if (finding.kind === 'sentinel') {
@@ -136,9 +136,9 @@ export class NodeTopologies {
     return topology
   }
 
-  private use(topology: Topology, detections: readonly TopologyDetector[]): void {
-    for (const { address } of detections) this.nodes.set(address.id, topology)
-    for (const detection of detections) detection.handOver(topology)
+  private use(topology: Topology, detectors: readonly TopologyDetector[]): void {
+    for (const { address } of detectors) this.nodes.set(address.id, topology)
+    for (const detector of detectors) detector.handOver(topology)
   }
 
   private idsOf(topology: Dispatcher | undefined): string[] {
