@@ -64,20 +64,20 @@ export function normalizerOf(type: string, collation: string): Normalizer | unde
  */
 export function keysOfValue(table: string, { name, speller }: FollowedColumn, value: unknown): string[] | null {
   if (value === null) return [nullKey(name), unknownKey(name)]
-  const spelled = speller.ofValue(value)
-  if (spelled === undefined) throw invalid(`${table}.${name}`, speller.expected, value, CacheKeyError)
-  return spelled === null ? null : [valueKey(name, spelled), unknownKey(name)]
+  const normalized = speller.ofValue(value)
+  if (normalized === undefined) throw invalid(`${table}.${name}`, speller.expected, value, CacheKeyError)
+  return normalized === null ? null : [valueKey(name, normalized), unknownKey(name)]
 }
 
 /** Returns the row key, such as `id=7`, for a column value read from the binary log. */
 export function keyOfCell({ name, speller }: FollowedColumn, cell: Cell): string {
   if (cell === null) return nullKey(name)
-  const spelled = cell === undefined || cell.length > MAX_CELL_BYTES ? null : speller.ofBytes(cell)
-  return spelled === null ? unknownKey(name) : valueKey(name, spelled)
+  const normalized = cell === undefined || cell.length > MAX_CELL_BYTES ? null : speller.ofBytes(cell)
+  return normalized === null ? unknownKey(name) : valueKey(name, normalized)
 }
 
-function valueKey(column: string, spelled: string): string {
-  return `${column}=${textOf(spelled.slice(0, MAX_KEY_LENGTH))}`
+function valueKey(column: string, normalized: string): string {
+  return `${column}=${textOf(normalized.slice(0, MAX_KEY_LENGTH))}`
 }
 
 function nullKey(column: string): string {
@@ -107,15 +107,15 @@ function integerNormalizer(isUnsigned: boolean): Normalizer {
 function textNormalizer(collation: string): Normalizer | undefined {
   if (!PLAIN_COLLATION.test(collation)) return undefined
   const isExact = EXACT_COLLATION.test(collation)
-  const spell = (text: string): string | null => {
+  const normalize = (text: string): string | null => {
     if (isExact) return text.trimEnd()
     return PRINTABLE_ASCII.test(text) ? text.trimEnd().toLowerCase() : null
   }
   return {
     // Reject numbers, because the server considers both '07' and '7th' equal to 7.
     expected: 'a string',
-    ofValue: (value) => (typeof value === 'string' ? spell(value) : undefined),
-    ofBytes: (bytes) => spell(new Bytes(bytes).text()),
+    ofValue: (value) => (typeof value === 'string' ? normalize(value) : undefined),
+    ofBytes: (bytes) => normalize(new Bytes(bytes).text()),
   }
 }
 
@@ -134,12 +134,12 @@ function enumNormalizer(type: string): Normalizer {
   // Only trust labels without quotes, backslashes, or question marks, because `SHOW COLUMNS` escapes some characters
   // and replaces others with `?`.
   const certain = new Set(labels.filter((label) => !/['\\?]/.test(label)))
-  const spell = (label: string | undefined): string | null =>
+  const normalize = (label: string | undefined): string | null =>
     label !== undefined && certain.has(label) ? label.toLowerCase() : null
   return {
     expected: 'a string',
-    ofValue: (value) => (typeof value === 'string' ? spell(value) : undefined),
-    ofBytes: (bytes) => spell(labels[new Bytes(bytes).integer(bytes.length)]),
+    ofValue: (value) => (typeof value === 'string' ? normalize(value) : undefined),
+    ofBytes: (bytes) => normalize(labels[new Bytes(bytes).integer(bytes.length)]),
   }
 }
 

@@ -165,9 +165,9 @@ function followColumn(table: string, { columns, followed }: Watched, name: strin
   const column = columns[place]
   if (column === undefined) return refused('the table has no such column: correct the tables option')
   if (column.isVirtual) return refused('the binary log may omit a virtual column: make it a stored column')
-  const speller = normalizerOf(column.type, column.collation)
-  if (speller === undefined) return refused('its type or collation is unsupported: leave the column out')
-  followed.set(name, { name, place, speller })
+  const normalizer = normalizerOf(column.type, column.collation)
+  if (normalizer === undefined) return refused('its type or collation is unsupported: leave the column out')
+  followed.set(name, { name, place, speller: normalizer })
   return undefined
 }
 

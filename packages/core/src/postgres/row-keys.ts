@@ -40,9 +40,9 @@ const NORMALIZERS: Readonly<Record<ColumnTypeFamily, Normalizer>> = {
  *
  * @throws `CacheKeyError` if the value is invalid for the column's type.
  */
-export function keyOf(table: string, column: string, spelling: ColumnTypeFamily, value: unknown): string {
+export function keyOf(table: string, column: string, family: ColumnTypeFamily, value: unknown): string {
   if (value === null) return `${column} is null`
-  const { expected, spell } = NORMALIZERS[spelling]
+  const { expected, spell } = NORMALIZERS[family]
   const text = spell(value)
   if (text === undefined) throw invalid(`${table}.${column}`, expected, value, CacheKeyError)
   // A UTF-16 code unit takes at most 3 bytes in UTF-8, so short strings don't need to be measured.

@@ -79,10 +79,10 @@ export class CacheabilityAnalyzer {
    * `undefined` if one is needed and can start now.
    */
   known(catalog: CatalogSnapshot, { shape, isRepeated }: Statement, { path, role }: Reader): Cacheability | undefined {
-    const [verdicts, key] = [this.#cacheabilityOf(catalog), shape + path]
-    const remembered = verdicts.get(key)
+    const [byShape, key] = [this.#cacheabilityOf(catalog), shape + path]
+    const remembered = byShape.get(key)
     // Set the entry again to mark it as recently used.
-    if (remembered !== undefined) verdicts.set(key, remembered, 1)
+    if (remembered !== undefined) byShape.set(key, remembered, 1)
     const expiresAt = remembered?.expiresAt ?? LONG_AGO
     if (expiresAt === FOREVER || expiresAt > systemClock.now()) return remembered!.verdictFor(role)
     const isWorthIt = isRepeated || this.#started < ANALYSES_AT_FIRST_SIGHT

@@ -125,20 +125,23 @@ export function decideCacheability(
   analysis: Analysis,
   tagsByOid: ReadonlyMap<string, readonly string[]>,
 ): CacheabilityByRole {
-  const verdict = cacheabilityWithoutPolicies(analysis, tagsByOid)
+  const cacheability = cacheabilityWithoutPolicies(analysis, tagsByOid)
   const secured = analysis.relations.find(({ hasRowSecurity }) => hasRowSecurity)
-  if (secured === undefined || verdict.kind === 'may-write') return always(verdict)
+  if (secured === undefined || cacheability.kind === 'may-write') return always(cacheability)
   // Assume side effects for roles that are subject to row security, because the parse tree doesn't show what a policy
   // reads or calls.
-  return onlyFor(analysis.exemptRoles ?? [], verdict, { kind: 'may-write', reason: `${secured.name} has row security` })
+  return onlyFor(analysis.exemptRoles ?? [], cacheability, {
+    kind: 'may-write',
+    reason: `${secured.name} has row security`,
+  })
 }
 
-export function always(verdict: Cacheability): CacheabilityByRole {
-  return () => verdict
+export function always(cacheability: Cacheability): CacheabilityByRole {
+  return () => cacheability
 }
 
-function onlyFor(roles: readonly string[], verdict: Cacheability, otherwise: Refusal): CacheabilityByRole {
-  return (role) => (roles.includes(role) ? verdict : otherwise)
+function onlyFor(roles: readonly string[], cacheability: Cacheability, otherwise: Refusal): CacheabilityByRole {
+  return (role) => (roles.includes(role) ? cacheability : otherwise)
 }
 
 function cacheabilityWithoutPolicies(

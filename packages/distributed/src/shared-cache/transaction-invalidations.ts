@@ -65,9 +65,9 @@ export class TransactionInvalidations<T> implements DeferrableWrites<T> {
 
   async #areLive(keys: readonly string[]): Promise<Map<string, boolean>> {
     const found = new Map<string, boolean>()
-    for (const window of splitIntoChunks(keys)) {
-      const areLive = await Promise.all(window.map((key) => this.#isLive(key)))
-      for (const [index, key] of window.entries()) found.set(key, areLive[index] === true)
+    for (const chunk of splitIntoChunks(keys)) {
+      const areLive = await Promise.all(chunk.map((key) => this.#isLive(key)))
+      for (const [index, key] of chunk.entries()) found.set(key, areLive[index] === true)
     }
     return found
   }

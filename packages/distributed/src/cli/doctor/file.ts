@@ -56,15 +56,15 @@ function checkDatabase(database: Database, timeout: number): Finding[] {
   const path = realpathSync(database.path)
   const entries = formatCount(database.number('SELECT count(*) FROM entries')!, 'entry', 'entries')
   const fileSystem = process.platform === 'linux' ? NETWORK_FILE_SYSTEMS[statfsSync(path).type >>> 0] : undefined
-  const rights = judgePermissions(path)
+  const permissions = judgePermissions(path)
   return [
     ...findingsOf('topology', [
       fileSystem === undefined
         ? ok(`a file with ${entries}, ${path}`)
         : problem(`${path} is on ${fileSystem}, where processes cannot share it safely`, 'use a local disk, or Redis'),
     ]),
-    ...findingsOf('latency', rights.level === 'problem' ? [] : [judgeLock(path, timeout)]),
-    ...findingsOf('rights', [rights]),
+    ...findingsOf('latency', permissions.level === 'problem' ? [] : [judgeLock(path, timeout)]),
+    ...findingsOf('rights', [permissions]),
     ...findingsOf('memory', judgeSpace(path)),
     ...findingsOf('clocks', [judgeClock(database)]),
     ...findingsOf('formats', [

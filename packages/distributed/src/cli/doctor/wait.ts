@@ -96,14 +96,15 @@ function findingsOfFailure(error: unknown): Finding[] {
 
 /** Returns the reason to keep waiting, or `undefined` if it's safe to proceed. */
 function obstacleIn(findings: readonly Finding[], isStrict: boolean): string | undefined {
-  const copies = findings.filter(({ check }) => check === 'copies')
-  if (copies.length === 0) {
+  const replication = findings.filter(({ check }) => check === 'copies')
+  if (replication.length === 0) {
     // Replicas can't be compared while a server is down or missing from the list. The topology check identifies that
     // server.
     const cause = findings.find((finding) => finding.check === 'topology' && isUnhealthy(finding, true))
     return `the replicas cannot be compared: ${cause?.message ?? 'list at least two reachable standalone servers'}`
   }
   const obstacle =
-    copies.find(({ level }) => level !== 'ok') ?? findings.find((finding) => isStrict && isUnhealthy(finding, isStrict))
+    replication.find(({ level }) => level !== 'ok') ??
+    findings.find((finding) => isStrict && isUnhealthy(finding, isStrict))
   return obstacle?.message
 }

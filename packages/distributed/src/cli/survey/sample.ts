@@ -53,7 +53,7 @@ export function ask({ transport, clock, timeout }: Servers, node: string, comman
 export async function sampleKeys(servers: Servers, pattern: string): Promise<KeySample> {
   const keys = new Map<string, string>()
   const end = servers.clock.now() + MAX_TIME
-  const walk = async (node: string): Promise<boolean> => {
+  const scan = async (node: string): Promise<boolean> => {
     let cursor = '0'
     for (let pages = 0; pages < MAX_PAGES && servers.clock.now() < end; pages++) {
       const [next, page] = (await ask(servers, node, ['SCAN', cursor, 'MATCH', pattern, 'COUNT', `${PAGE}`])) as Reply[]
@@ -63,7 +63,7 @@ export async function sampleKeys(servers: Servers, pattern: string): Promise<Key
     }
     return false
   }
-  const ended = await Promise.all(servers.nodes.map((node) => walk(node).catch(() => false)))
+  const ended = await Promise.all(servers.nodes.map((node) => scan(node).catch(() => false)))
   return { keys, isComplete: ended.every(Boolean) }
 }
 
@@ -88,8 +88,8 @@ export async function countKeys(servers: Servers, node: string, pattern: string,
 
 /** Reads a record's header. Returns `undefined` if the key is a tombstone, isn't an mtaio record, or can't be read. */
 export async function readHeader(servers: Servers, node: string, key: string): Promise<RecordHeader | undefined> {
-  const head = await ask(servers, node, ['GETRANGE', key, '0', `${STAMPS_AT - 1}`]).catch(() => null)
-  if (!(head instanceof Uint8Array) || head.length < OWNER_AT || !hasVersion(head) || isTombstone(head))
+  const header = await ask(servers, node, ['GETRANGE', key, '0', `${STAMPS_AT - 1}`]).catch(() => null)
+  if (!(header instanceof Uint8Array) || header.length < OWNER_AT || !hasVersion(header) || isTombstone(header))
     return undefined
-  return { format: head[0]!, owner: head[OWNER_AT] ?? 0, hasTtl: Number.isFinite(expiryIn(head)) }
+  return { format: header[0]!, owner: header[OWNER_AT] ?? 0, hasTtl: Number.isFinite(expiryIn(header)) }
 }

@@ -37,35 +37,35 @@ export function coalesceWrites(
   invalidations: PendingInvalidations,
 ): CoalescedWrite | undefined {
   const first = queue[0]!
-  const steps: QueuedOperation[] = []
+  const operations: QueuedOperation[] = []
   const outcomes: Outcome[] = []
   let last: QueuedOperation | undefined
   let end: Omit<CoalescedWrite, 'steps' | 'outcomes'> | undefined
   let count = 0
   for (let index = 0; ; index++) {
-    const step = queue[index]
-    if (step?.isEnded) continue
-    const position = step?.position ?? Number.POSITIVE_INFINITY
+    const operation = queue[index]
+    if (operation?.isEnded) continue
+    const position = operation?.position ?? Number.POSITIVE_INFINITY
     const effect = draft.entry && invalidations.effectOn(key, draft.entry.tags, draft.createdBy, position)
-    if (effect !== undefined) draft.invalidate(effect, (step?.isReady ? step : last!).calledAt)
-    const joins = step !== undefined && index < limit && canJoin(first, step, draft)
-    if (last !== undefined && (!joins || step.request.kind !== 'read')) {
+    if (effect !== undefined) draft.invalidate(effect, (operation?.isReady ? operation : last!).calledAt)
+    const joins = operation !== undefined && index < limit && canJoin(first, operation, draft)
+    if (last !== undefined && (!joins || operation.request.kind !== 'read')) {
       const { entry } = draft.write
       const isSafe = entry === undefined || invalidations.allowsWrite(key, entry.tags, draft.createdBy, position)
       const write = writeAfter(first, last, draft, isSafe)
       if (write !== undefined) {
         end = { write, last, isSuperseded: draft.entry === undefined }
-        count = steps.length
+        count = operations.length
       }
     }
     if (!joins) break
-    steps.push(step)
-    outcomes.push(outcomeOf(first, step, draft))
-    if (step.request.kind !== 'read' && step.request.kind !== 'conditional') last = step
+    operations.push(operation)
+    outcomes.push(outcomeOf(first, operation, draft))
+    if (operation.request.kind !== 'read' && operation.request.kind !== 'conditional') last = operation
   }
   if (end === undefined) return undefined
-  steps.length = count
-  return { steps, outcomes, ...end }
+  operations.length = count
+  return { steps: operations, outcomes, ...end }
 }
 
 export function isOverwrite({ kind }: Request): boolean {
@@ -103,10 +103,10 @@ function writeAfter(
   return draft.entry === undefined ? { ...write, entry: undefined } : undefined
 }
 
-function outcomeOf(first: QueuedOperation, step: QueuedOperation, draft: Draft): Outcome {
+function outcomeOf(first: QueuedOperation, operation: QueuedOperation, draft: Draft): Outcome {
   try {
-    draft.beginStep(step.position, step.calledAt)
-    return { result: apply(first, step, draft) }
+    draft.beginStep(operation.position, operation.calledAt)
+    return { result: apply(first, operation, draft) }
   } catch (error) {
     return { error }
   }

@@ -13,7 +13,7 @@ const ONE_KEY_READS = new Set([
  * Matches mtaio's metadata keys, `namespace//…` and `namespace#//…`, but not its entries, `namespace:…`. In Redis
  * Cluster, a hash tag follows the slashes. A root namespace can contain colons but not slashes.
  */
-const BOOKKEEPING = /^(?:[^:/][^:]*|[^/]+#)\/\/(?:\{\w+\})?[a-z]/
+const INTERNAL_KEY = /^(?:[^:/][^:]*|[^/]+#)\/\/(?:\{\w+\})?[a-z]/
 
 export const redisMonitor: Format = {
   name: 'monitor',
@@ -46,7 +46,7 @@ function readCommand(text: string, _number: number, sink: RequestSink): void {
   if (client === 'lua') return sink.skip('commands within scripts')
   if (command !== 'MGET' && !ONE_KEY_READS.has(command)) return sink.skip('writes and other commands')
   for (const [, key = ''] of text.slice(start.length).matchAll(ARGUMENT)) {
-    if (BOOKKEEPING.test(key)) sink.skip("mtaio's bookkeeping keys")
+    if (INTERNAL_KEY.test(key)) sink.skip("mtaio's bookkeeping keys")
     else sink.add(`${database} ${key}`)
     if (command !== 'MGET') return
   }
