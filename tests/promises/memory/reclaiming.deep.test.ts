@@ -33,13 +33,13 @@ describe.runIf(requireRedis())('a cache on Redis', () => {
 
   it('starts fewer than five scans for 20 concurrent clear calls', async () => {
     const proxy = await FaultProxy.open(server.port)
-    let walks = 0
-    proxy.refuse = ([command, cursor]) => void (command === 'SCAN' && cursor === '0' && walks++)
+    let scans = 0
+    proxy.refuse = ([command, cursor]) => void (command === 'SCAN' && cursor === '0' && scans++)
     const cache = open(proxy.port)
     await cache.setMany(Array.from({ length: 1000 }, (_, i) => [`k${i}`, i] as const))
     await Promise.all(Array.from({ length: 20 }, () => cache.clear()))
     await vi.waitFor(async () => expect(await redis.keys(`test${namespaces}:*`)).toEqual([]), 20_000)
-    expect(walks).toBeLessThan(5)
+    expect(scans).toBeLessThan(5)
   })
 
   it('pauses between SCAN pages after a clear, even if the pages only hold unrelated keys', async () => {

@@ -50,9 +50,9 @@ describe.runIf(requireRedis())('calls that are not awaited', () => {
     const keys = Array.from({ length: 60 }, (_, i) => `k${i}`)
     await cache.setMany(keys.map((key) => [key, 5] as const))
     await redis.send('EVAL', "for i = 1, 100000 do redis.call('SET', 'foreign' .. i, '') end", '0')
-    let isWalking = true
-    const walk = cache.deleteByPrefix('k').finally(() => {
-      isWalking = false
+    let isScanning = true
+    const scan = cache.deleteByPrefix('k').finally(() => {
+      isScanning = false
     })
     const [set, incremented, read] = [keys.slice(0, 15), keys.slice(15, 30), keys.slice(30, 45)]
     const answers = await Promise.all([
@@ -60,8 +60,8 @@ describe.runIf(requireRedis())('calls that are not awaited', () => {
       ...incremented.map((key) => cache.increment(key)),
       ...read.map((key) => cache.get(key, 1)),
     ])
-    expect([isWalking, new Set(answers)]).toEqual([true, new Set([1])])
-    await walk
+    expect([isScanning, new Set(answers)]).toEqual([true, new Set([1])])
+    await scan
     expect([...(await other.getMany(keys)).values()]).toEqual(keys.map((_, i) => (i < 30 ? 1 : undefined)))
     expect(cache.getStats().deletes).toBe(60)
   })

@@ -207,14 +207,14 @@ describe.runIf(requireRedis())('a retry queue overflow', { timeout: 240_000 }, (
     const { writer, reader, outage } = await open(deployment)
     await writer.setMany(USERS.map((key) => [key, 'bystander'] as const))
     let scans = 0
-    const [allowRemoval, allowRefill] = [refuseScans(proxies[0]!, () => scans++), refuseScans(proxies[1]!)]
+    const [allowRemoval, allowResync] = [refuseScans(proxies[0]!, () => scans++), refuseScans(proxies[1]!)]
     const delivered = outage(() => flood(writer))
     await eventually(() => expect(scans).toBeGreaterThan(0))
     expect(await doctor(nodes)).toContain(`problem: ${nodes[0]} lacks changes`)
     allowRemoval()
     await delivered
     expect(await doctor(nodes)).toContain(`problem: ${nodes[0]} has lost entries`)
-    allowRefill()
+    allowResync()
     await eventually(async () => {
       await writer.get('traffic')
       expect(await doctor(nodes)).toMatch(/^ok/)

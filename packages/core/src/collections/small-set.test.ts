@@ -6,18 +6,18 @@ it('matches a Map of Sets, including order, after random additions and deletions
   const keys = ['a', 'b', '7']
   const step = fc.record({ isAdded: fc.boolean(), key: fc.constantFrom(...keys), member: fc.nat(2) })
   const property = fc.property(fc.array(step, { maxLength: 60, size: 'max' }), (steps) => {
-    const few = new SmallSetMap<number>()
+    const sets = new SmallSetMap<number>()
     const model = new Map<string, Set<number>>()
     for (const { isAdded, key, member } of steps) {
       if (isAdded) {
-        few.add(key, member)
+        sets.add(key, member)
         model.set(key, (model.get(key) ?? new Set<number>()).add(member))
       } else {
-        few.delete(key, member)
+        sets.delete(key, member)
         model.get(key)?.delete(member)
         if (model.get(key)?.size === 0) model.delete(key)
       }
-      expect({ size: few.size, all: few.all(), byKey: keys.map((each) => few.of(each)) }).toEqual({
+      expect({ size: sets.size, all: sets.all(), byKey: keys.map((each) => sets.of(each)) }).toEqual({
         size: model.size,
         all: [...model.values()].flatMap((members) => [...members]),
         byKey: keys.map((each) => [...(model.get(each) ?? [])]),

@@ -106,11 +106,11 @@ describe('Encryption', () => {
   it('authenticates a new TTL from the header alone, even with an old key, but not a forged header', () => {
     const during = new Encryption([NEW, OLD])
     const there = storedBy(one)
-    const head = { ...there, payload: NO_BYTES }
+    const header = { ...there, payload: NO_BYTES }
     const lifetime = { expiresAt: FOREVER, sliding: undefined }
-    const seal = during.reseal(KEY, head, { ...head, ...lifetime })
+    const seal = during.reseal(KEY, header, { ...header, ...lifetime })
     expect(one.decrypt(KEY, { ...there, ...lifetime, seal })).toMatchObject({ ...entry, ...lifetime })
-    const forged = { ...head, tags: [] }
+    const forged = { ...header, tags: [] }
     expect(() => during.reseal(KEY, forged, { ...forged, ...lifetime })).toThrow(/was changed/)
   })
 

@@ -181,10 +181,17 @@ describe("a record's header", () => {
   it('contains every field except the payload, and fails to decode if truncated', () => {
     fc.assert(
       fc.property(records, ({ entry, version, place, bytes }) => {
-        const headLength = bytes.length - entry.payload.length
-        const headOf = (length: number) => decodeHeader(received(bytes.subarray(0, length)), place.key)
-        expect([...bytes.keys()].filter((length) => (headOf(length) === undefined) !== length < headLength)).toEqual([])
-        expect(headOf(headLength)).toMatchObject({ ...entry, version, payload: new Uint8Array(0), hasPayload: false })
+        const headerLength = bytes.length - entry.payload.length
+        const headerOf = (length: number) => decodeHeader(received(bytes.subarray(0, length)), place.key)
+        expect(
+          [...bytes.keys()].filter((length) => (headerOf(length) === undefined) !== length < headerLength),
+        ).toEqual([])
+        expect(headerOf(headerLength)).toMatchObject({
+          ...entry,
+          version,
+          payload: new Uint8Array(0),
+          hasPayload: false,
+        })
       }),
       { numRuns: 300 },
     )
@@ -192,9 +199,9 @@ describe("a record's header", () => {
 
   /** Returns the record after a `touch`, which reads only the header. */
   function touched(bytes: Uint8Array, key: string, lifetime: Partial<StoredEntry>, depth: number): Uint8Array {
-    const head = decodeHeader(bytes, key)!
+    const header = decodeHeader(bytes, key)!
     const copy = Uint8Array.from(bytes)
-    copy.set(encodeRecord({ ...head, ...lifetime }, at(1), { key, owner: head.owner, depth }, head))
+    copy.set(encodeRecord({ ...header, ...lifetime }, at(1), { key, owner: header.owner, depth }, header))
     return copy
   }
 

@@ -29,11 +29,11 @@ const add = (stored: readonly MissedWriteNote[], note: MissedWriteNote, now = NO
 describe('missed-write notes stored under one key', () => {
   it("keep each writer's latest revision, and prefer a resolved note to the one that it resolves", () => {
     const [note, renewal] = [noteOf(), noteOf({ at: NOW + 1 })]
-    const receipt = createResolvedNote(note, NOW)
-    expect(add([note], receipt)).toEqual([receipt])
-    expect(add([receipt], { ...note, isAbandoned: true })).toBeUndefined()
-    expect(add([receipt], renewal)).toEqual([renewal])
-    expect(add([renewal], receipt)).toBeUndefined()
+    const resolvedNote = createResolvedNote(note, NOW)
+    expect(add([note], resolvedNote)).toEqual([resolvedNote])
+    expect(add([resolvedNote], { ...note, isAbandoned: true })).toBeUndefined()
+    expect(add([resolvedNote], renewal)).toEqual([renewal])
+    expect(add([renewal], resolvedNote)).toBeUndefined()
   })
 
   it("are dropped with age only if they're resolved", () => {
@@ -85,7 +85,7 @@ describe('given a note that server a missed writes', () => {
     ['was written after the missed changes', false, { isAbandoned: true }, { writtenAt: NOW + 1 }, 2 * LATER],
     ['a alone was asked for, while the writer runs', false, {}, { answered: ['a'] }, LATER],
     ['a alone was asked for, after the writer has exited', true, { isAbandoned: true }, { answered: ['a'] }, NOW],
-  ])('a value that %s (possibly stale: %s)', (_, expected, note, testimony, now) => {
-    expect(mayBeStaleGivenNote(noteOf(note), { ...onlyOnA, ...testimony }, now)).toBe(expected)
+  ])('a value that %s (possibly stale: %s)', (_, expected, note, readSummary, now) => {
+    expect(mayBeStaleGivenNote(noteOf(note), { ...onlyOnA, ...readSummary }, now)).toBe(expected)
   })
 })

@@ -59,7 +59,7 @@ function sealed(...body: number[]): Uint8Array {
   return bytes
 }
 
-const head = (flags: number) => [1, flags, ...Array<number>(22).fill(0)]
+const header = (flags: number) => [1, flags, ...Array<number>(22).fill(0)]
 
 describe('a format 1 record envelope', () => {
   it('matches the documented byte layout', () => {
@@ -187,9 +187,9 @@ describe('a format 1 record envelope', () => {
   })
 
   it.each<[string, number[]]>([
-    ['a tag length over the end', [...head(8), 1, 0]],
-    ['a tag over the end', [...head(8), 1, 0, 2, 65]],
-    ['fewer tags than it says', [...head(8), 2, 0, 1, 65]],
+    ['a tag length over the end', [...header(8), 1, 0]],
+    ['a tag over the end', [...header(8), 1, 0, 2, 65]],
+    ['fewer tags than it says', [...header(8), 2, 0, 1, 65]],
   ])('is rejected if it has %s, even with a valid checksum', (_what, body) => {
     refusal(sealed(...body))
   })

@@ -23,7 +23,7 @@ import type { RedisStore } from '../store/redis-store.js'
 
 const ACTIVE = '{"writer":7,"at":5000,"servers":["server1"],"since":4000,"until":7000}'
 const ABANDONED = '{"writer":7,"at":5000,"servers":["server1"],"since":4000,"until":4500,"isAbandoned":true}'
-const RECEIPT = '{"writer":7,"at":5000,"servers":[],"since":5000,"until":5000,"keptUntil":306000}'
+const RESOLVED_NOTE = '{"writer":7,"at":5000,"servers":[],"since":5000,"until":5000,"keptUntil":306000}'
 const RESTART = '{"writer":8549714779,"at":5000,"servers":["server1"],"since":5000,"until":-1,"isAbandoned":true}'
 const PROGRESS_KEY = 'mtaio#//{notes}catch-up'
 const FAR_FUTURE = 9e12
@@ -69,7 +69,7 @@ describe('the stored JSON of missed-write notes', () => {
   })
 
   it('determines how long a resolved note is kept', () => {
-    const notesAt = (now: number) => withNote([parseNote(RECEIPT)], parseNote(RESTART), now, () => 0)
+    const notesAt = (now: number) => withNote([parseNote(RESOLVED_NOTE)], parseNote(RESTART), now, () => 0)
     expect(notesAt(306_000)).toHaveLength(2)
     expect(notesAt(306_001)).toHaveLength(1)
   })
@@ -79,7 +79,7 @@ describe('the stored JSON of missed-write notes', () => {
     // While a server is down, the client can't resolve the restart note.
     await nodes[1]!.stop()
     await storeNote(server, createResolvedNote(parseNote(ACTIVE), 6000))
-    expect(await read('mtaio#//{notes}7')).toEqual([JSON.parse(RECEIPT)])
+    expect(await read('mtaio#//{notes}7')).toEqual([JSON.parse(RESOLVED_NOTE)])
     await storeNote(server, restartNoteFor('server1', 5000))
     expect(await read('mtaio#//{notes}11')).toEqual([JSON.parse(RESTART)])
   })

@@ -188,11 +188,11 @@ describe.runIf(requireRedis())('the near cache', () => {
     const tenant = other.namespace('tenant7')
     await tenant.deleteByTag('t')
     await near.start()
-    const [walksAll, drops] = [vi.spyOn(NearCache.prototype, 'onClear'), vi.spyOn(NearNamespace.prototype, 'dropWhere')]
+    const [scansAll, drops] = [vi.spyOn(NearCache.prototype, 'onClear'), vi.spyOn(NearNamespace.prototype, 'dropWhere')]
     closeAfterTest(() => vi.restoreAllMocks())
     await tenant.deleteByTag('t')
     await near.start()
-    expect([walksAll.mock.calls.length, new Set(drops.mock.contexts).size]).toEqual([0, 1])
+    expect([scansAll.mock.calls.length, new Set(drops.mock.contexts).size]).toEqual([0, 1])
   })
 
   it("drops a namespace's entries when another client clears the whole cache", async () => {
