@@ -20,7 +20,7 @@ export interface CampaignOptions {
   readonly onRound?: ((round: Round) => void) | undefined
 }
 
-/** How long the repair of all copies may take, ms: probes wait up to 10 s, and the repair follows. */
+/** How long the repair of all replicas may take, ms: probes wait up to 10 s, and the repair follows. */
 const HEALING = 40_000
 
 /** No round begins after the time is up; the last one is brought to its end. */

@@ -214,7 +214,7 @@ export class DaysRun implements Run {
       const node = deployment.nodes[servers[0]!]!
       if (kind === 'restarts empty') node.restartEmpty()
       else node.restartFromSnapshot()
-      // Until the server is refilled, a fault of another one can cost any entry.
+      // Until the server is resynced, a failure of another one can cost any entry.
       for (const key of [...KEYS, COUNTER, ...BYSTANDERS]) this.#writtenInTrouble.add(key)
     }
     deployment.heal()

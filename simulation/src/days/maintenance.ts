@@ -9,7 +9,10 @@ import { type Call, DAY, drawVisit, MINUTE, type PhaseFault, type Visit } from '
 export interface Restart {
   readonly fault: PhaseFault
   readonly job: Visit
-  /** What happens before the next server stops. An application that starts has never seen the server's earlier run. */
+  /**
+   * What resyncs the server before the next one stops. An application that starts has never seen the server's earlier
+   * run.
+   */
   readonly refill: 'a script repairs' | 'the application runs' | 'the application starts'
 }
 

@@ -39,7 +39,7 @@ export interface Phase {
 
 export const READ_ALL: readonly Call[] = [...KEYS, COUNTER].map((key) => ({ kind: 'get', key }))
 
-/** Independent servers are one to five, with one to three copies. */
+/** A standalone deployment has one to five servers, and one to three replicas. */
 export function drawServers(random: SeededRandom, scenario: Scenario): Scenario {
   if (scenario.store !== 'some servers') return scenario
   const store = random.pick([1, 2, 2, 2, 3, 3, 3, 4, 5])
@@ -58,7 +58,7 @@ export function drawPhases(random: SeededRandom, servers: number, copies: number
     const mayLoseData = copies > 1 && phases.at(-1)!.settles
     const fault = random.chance(0.7) ? drawFault(random, servers, mayLoseData) : undefined
     const visits = Array.from({ length: 1 + random.integer(2) }, () => drawVisit(random))
-    // An old value on a stand-in shows only while the owners are away.
+    // A stale value on a fallback server is visible only while the owners are down.
     if (fault !== undefined && random.chance(0.5)) visits.unshift({ calls: READ_ALL, end: 'closes' })
     const pause = random.pick([0, 1000, 5000, 6 * MINUTE, 6 * MINUTE, 90 * MINUTE, 2 * DAY])
     phases.push({ fault, visits, settles: random.chance(0.25), pause })

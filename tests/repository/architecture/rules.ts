@@ -154,7 +154,7 @@ export const layers: Rule = (graph) => [
     .map((room) => `${room} has no place among the layers: add it`),
 ]
 
-/** The front knows a store by its interface alone, and opens no sockets. */
+/** The shared cache uses a store only through its interface, and doesn't open sockets. */
 export const seam: Rule = (graph) =>
   each(graph, (file, imported) =>
     isStoreIndependent(file.path) && SOCKETS.test(imported)
@@ -162,7 +162,10 @@ export const seam: Rule = (graph) =>
       : undefined,
   )
 
-/** Topologies stay below the transport's interface. Above it only the layout asks for slots, and the front knows of none. */
+/**
+ * Topologies stay below the transport's interface. Above it, only the slot strategy asks for slots, and the shared
+ * cache never sees them.
+ */
 export const topology: Rule = (graph) => {
   const isAbove = (path: string): boolean =>
     packageOf(path) === 'distributed' && !KNOW_TOPOLOGIES.includes(roomOf(path))
