@@ -6,7 +6,7 @@ const [TROUBLE_ENDED, DEADLINE] = [6000, 24_000]
 
 const visit = (began: number, price = 11) => ({ began, ended: began + 10, prices: [{ id: 1, price }] })
 
-it("counts a price as stale only if the request started after a newer price's grace period", () => {
+it("counts a response with an outdated price as stale only after the price change's grace period has ended", () => {
   const tally = new Tally(GRACE_MS)
   tally.addChange({ id: 1, price: 11 }, 7000)
   tally.addChange({ id: 2, price: 99 }, 0)

@@ -32,7 +32,7 @@ async function openImpatient(servers: readonly { port: number }[], options = {})
 }
 
 describe.runIf(requireRedis())('a delete or invalidation in the retry queue', () => {
-  it('removes entries that another client wrote right after clearing a different namespace', async () => {
+  it('removes its entries after the outage, even if their writer had just cleared an unrelated namespace', async () => {
     const { server, proxy, cut, restore } = await startBehindProxy()
     const [a, b] = [await openImpatient([proxy]), openCache([server], PATIENT)]
     await b.namespace('other').clear()
