@@ -98,20 +98,24 @@ for (const [major, namespace] of Object.keys(KEYVS).flatMap((major) => ['', 'a:b
     ...Object.fromEntries(
       TTLS.map((ttl) => [`ttl ${ttl}`, async (keyv) => [await keyv.set(`${ttl}`, 1, ttl), await keyv.get(`${ttl}`)]]),
     ),
-    'reads many': (keyv) => keyv.get(['zero', 'none', 'list']),
-    'reads none': (keyv) => keyv.getMany([]),
-    'stores many, one twice': (keyv) =>
+    'reads several keys': (keyv) => keyv.get(['zero', 'none', 'list']),
+    'getMany with no keys': (keyv) => keyv.getMany([]),
+    'setMany with a duplicate key': (keyv) =>
       keyv.setMany([
         { key: 'q', value: 1, ttl: 0 },
         { key: 'q', value: 2 },
         { key: 'r', value: null, ttl: 1e5 },
       ]),
-    'finds many': (keyv) => keyv.hasMany(['q', 'r', 'none']),
+    'hasMany with existing and missing keys': (keyv) => keyv.hasMany(['q', 'r', 'none']),
     iterates: sorted,
     'deletes many': async (keyv) => [await keyv.delete(['q', 'r']), await keyv.deleteMany(['zero', 'none'])],
     'deletes one': async (keyv) => [await keyv.delete('list'), await keyv.delete('list')],
     clears: async (keyv) => [await keyv.clear(), await sorted(keyv)],
-    'goes on after disconnect': async (keyv) => [await keyv.disconnect(), await keyv.set('a', 1), await keyv.get('a')],
+    'set and get after disconnect': async (keyv) => [
+      await keyv.disconnect(),
+      await keyv.set('a', 1),
+      await keyv.get('a'),
+    ],
   })
 }
 
@@ -139,8 +143,8 @@ answersAlike('unstorage', (cache) => createStorage(cache && { driver: cacheDrive
     return Buffer.from(await storage.getItemRaw('raw')).toString('hex')
   },
   'raw objects': async (storage) => [await storage.setItemRaw('o', { a: new Date(0) }), await storage.getItemRaw('o')],
-  'nothing raw': async (storage) => [await storage.setItemRaw('n', null), await storage.getItemRaw('n')],
-  many: async (storage) => {
+  'a raw null': async (storage) => [await storage.setItemRaw('n', null), await storage.getItemRaw('n')],
+  'setItems and getItems': async (storage) => {
     await storage.setItems([
       { key: 'users:1', value: 1 },
       { key: 'users:2:name', value: null },
@@ -149,7 +153,7 @@ answersAlike('unstorage', (cache) => createStorage(cache && { driver: cacheDrive
   },
   'keys by depth': async (storage) => (await storage.getKeys('', { maxDepth: 1 })).sort(),
   meta: async (storage) => [await storage.setMeta('zero', { a: 1 }), await storage.getMeta('zero')],
-  'a prefix': async (storage) => (await prefixStorage(storage, 'users').getKeys()).sort(),
+  'lists keys with prefixStorage': async (storage) => (await prefixStorage(storage, 'users').getKeys()).sort(),
   clears: async (storage) => [await storage.clear(), await storage.getKeys()],
 })
 
@@ -163,13 +167,13 @@ answersAlike(
   limitStore,
   {
     'no requests yet': (store) => store.get('a'),
-    'gives back what was not counted': async (store) => [await store.decrement('a'), await store.increment('a')],
+    'decrements before the first increment': async (store) => [await store.decrement('a'), await store.increment('a')],
     counts: async (store) => [await store.increment('a'), await store.get('a')],
-    'gives back': async (store) => [await store.decrement('a'), await store.get('a')],
-    'counts clients without a name': (store) => store.increment(''),
-    'resets one': async (store) => [await store.resetKey('a'), await store.get('a')],
-    'resets all': async (store) => [await store.resetAll(), await store.get('')],
-    'has windows of no length': async (store) => [
+    'decrements a counter': async (store) => [await store.decrement('a'), await store.get('a')],
+    'increments an empty key': (store) => store.increment(''),
+    'resets one key': async (store) => [await store.resetKey('a'), await store.get('a')],
+    'resets all keys': async (store) => [await store.resetAll(), await store.get('')],
+    'increments with windowMs: 0': async (store) => [
       await store.init({ windowMs: 0 }),
       (await store.increment('b')).totalHits,
     ],
@@ -190,22 +194,22 @@ answersAlike(
   'express-session',
   (cache) => (cache ? new SessionStore(cache) : new session.MemoryStore()),
   {
-    'has no session': call('get', 'a'),
-    'stores one': call('set', 'a', lasting(60_000)),
-    'returns it': call('get', 'a'),
-    'touches it': call('touch', 'a', lasting(far)),
-    'returns it with another cookie': call('get', 'a'),
-    'touches none': call('touch', 'none', lasting(60_000)),
-    'keeps one without an end': call('set', 'b', { cookie: cookie() }),
-    'returns that': call('get', 'b'),
-    'keeps one that ends far away': call('set', '__proto__c', lasting(10 * far)),
-    'drops one that has ended': call('set', 'd', lasting(-1)),
-    'lists them': call('all'),
-    'counts them': call('length'),
-    'destroys one': call('destroy', 'b'),
-    'destroys none': call('destroy', 'b'),
+    'reads a missing session': call('get', 'a'),
+    'stores a session': call('set', 'a', lasting(60_000)),
+    'reads a stored session': call('get', 'a'),
+    'touches a stored session': call('touch', 'a', lasting(far)),
+    'reads the updated cookie after a touch': call('get', 'a'),
+    'touches a missing session': call('touch', 'none', lasting(60_000)),
+    'stores a session without an expiration': call('set', 'b', { cookie: cookie() }),
+    'reads a session without an expiration': call('get', 'b'),
+    'stores a session that expires in the distant future': call('set', '__proto__c', lasting(10 * far)),
+    'saves an expired session': call('set', 'd', lasting(-1)),
+    'lists sessions': call('all'),
+    'counts sessions': call('length'),
+    'destroys a session': call('destroy', 'b'),
+    'destroys a missing session': call('destroy', 'b'),
     clears: call('clear'),
-    'counts none': call('length'),
+    'counts sessions after clear': call('length'),
   },
   // A session's expiration time moves between two calls.
   (found) =>
@@ -219,26 +223,26 @@ answersAlike(
   "the web's caches",
   (cache) => (cache ? new WebCacheStorage(cache) : undiciCaches),
   {
-    'has no cache': (storage) => storage.has('v1'),
-    'has no response': inCache((cache) => cache.match(url)),
-    stores: inCache((cache) =>
+    'checks for a missing cache': (storage) => storage.has('v1'),
+    'looks up a missing response': inCache((cache) => cache.match(url)),
+    'stores a response': inCache((cache) =>
       cache.put(url, new Response('ä', { status: 404, statusText: 'Gone', headers: { a: 'b' } })),
     ),
-    finds: inCache((cache) => cache.match(`${url}#part`)),
+    'ignores the URL fragment': inCache((cache) => cache.match(`${url}#part`)),
     'finds nothing for another query': inCache((cache) => cache.match(`${url}?b`)),
     'ignores the query': inCache((cache) => cache.match(`${url}?b`, { ignoreSearch: true })),
     'finds nothing for POST': inCache((cache) => cache.match(by('x', 'POST'))),
     'ignores the method': inCache((cache) => cache.match(by('x', 'POST'), { ignoreMethod: true })),
-    'refuses POST': inCache((cache) => cache.put(by('x', 'POST'), new Response())),
-    'refuses parts': inCache((cache) => cache.put(url, new Response('', { status: 206 }))),
-    'refuses vary: *': inCache((cache) => cache.put(url, new Response('', { headers: { vary: 'accept, *' } }))),
-    'refuses other protocols': inCache((cache) => cache.put('ftp://example.com', new Response())),
-    'refuses a body that was read': inCache(async (cache) => {
+    'rejects a POST request': inCache((cache) => cache.put(by('x', 'POST'), new Response())),
+    'rejects a 206 response': inCache((cache) => cache.put(url, new Response('', { status: 206 }))),
+    'rejects Vary: *': inCache((cache) => cache.put(url, new Response('', { headers: { vary: 'accept, *' } }))),
+    'rejects a non-HTTP URL': inCache((cache) => cache.put('ftp://example.com', new Response())),
+    'rejects a body that was already read': inCache(async (cache) => {
       const response = new Response('a')
       await response.text()
       return cache.put(url, response)
     }),
-    'stores no body that breaks off': inCache((cache) => {
+    'rejects a body that fails midstream': inCache((cache) => {
       const body = new ReadableStream({
         start(controller) {
           controller.enqueue(new Uint8Array(1))
@@ -247,10 +251,10 @@ answersAlike(
       })
       return cache.put(`${url}/broken`, new Response(body))
     }),
-    'finds nothing of it': inCache((cache) => cache.match(`${url}/broken`)),
-    'stores no content': inCache((cache) => cache.put(`${url}/none`, new Response(null, { status: 204 }))),
-    'finds no content': inCache((cache) => cache.match(`${url}/none`)),
-    'keeps cookies apart': inCache(async (cache) => {
+    'misses after a body fails midstream': inCache((cache) => cache.match(`${url}/broken`)),
+    'stores a 204 response': inCache((cache) => cache.put(`${url}/none`, new Response(null, { status: 204 }))),
+    'finds a 204 response': inCache((cache) => cache.match(`${url}/none`)),
+    'keeps Set-Cookie headers separate': inCache(async (cache) => {
       const headers: [string, string][] = [
         ['set-cookie', 'a=1'],
         ['set-cookie', 'b=2'],
@@ -262,13 +266,13 @@ answersAlike(
       for (const accept of ['x', 'y'])
         await cache.put(by(accept), new Response(accept, { headers: { vary: 'Accept' } }))
     }),
-    'finds each': inCache(async (cache) => [await cache.match(by('x')), await cache.match(by('y'))]),
-    'finds none for other headers': inCache((cache) => cache.match(url)),
+    'finds each variant': inCache(async (cache) => [await cache.match(by('x')), await cache.match(by('y'))]),
+    'misses if no variant matches the headers': inCache((cache) => cache.match(url)),
     'ignores vary': inCache(async (cache) => (await cache.matchAll(url, { ignoreVary: true })).length),
     'lists requests': inCache(async (cache) => (await cache.keys()).map((found: any) => found.url).sort()),
     'deletes a variant': inCache((cache) => cache.delete(by('x'))),
     'deletes all variants': inCache((cache) => cache.delete(url, { ignoreVary: true })),
-    'deletes nothing': inCache((cache) => cache.delete(url, { ignoreVary: true })),
+    'deletes a missing response': inCache((cache) => cache.delete(url, { ignoreVary: true })),
     'finds in any cache': (storage) => storage.match(`${url}/none`),
     'lists caches': async (storage) => [await storage.open(''), (await storage.keys()).sort()][1],
     'deletes caches': async (storage) => [

@@ -63,8 +63,8 @@ it.for([
 it.runIf(requireRedis()).for<[string, () => Promise<Server>]>([
   ['Redis', () => startRedisServer()],
   ['a Redis Cluster', async () => (await startOneShardCluster()).servers[0]!],
-  ['an embedded server of 1.3.0', () => start(releases['1.3.0'].CacheNode)],
-  ['an embedded server of today', () => start(CacheNode)],
+  ['a 1.3.0 embedded server', () => start(releases['1.3.0'].CacheNode)],
+  ['a current embedded server', () => start(CacheNode)],
 ])("on %s, 1.3.0 and current clients read and invalidate each other's tagged entries", async ([, startServer]) => {
   const server = await startServer()
   const [today, old] = [connect(server), connect(server, releases['1.3.0'].DistributedCache)]

@@ -90,7 +90,7 @@ describe('the architecture rules', () => {
       /policies must not import core/,
     ],
     [
-      'decorators that know distributed',
+      'an import of distributed in decorators',
       rules.packageArrows,
       { 'packages/decorators/src/a.ts': `import type { X } from 'packages/distributed/src/index.ts'` },
       /decorators must not import distributed/,
@@ -104,7 +104,7 @@ describe('the architecture rules', () => {
     ],
     ...['redis/replicas/placement', 'redis/format/a', 'store/a'].flatMap((file): typeof cases => [
       [
-        `${file} that knows the transport`,
+        `${file} importing the transport`,
         rules.nevers,
         {
           [`packages/distributed/src/${file}.ts`]: `import 'packages/distributed/src/redis/transport/replica-transport.ts'`,
@@ -112,31 +112,31 @@ describe('the architecture rules', () => {
         /pure and must not import distributed\/redis\/transport/,
       ],
       [
-        `${file} that knows the embedded server`,
+        `${file} importing the embedded server`,
         rules.nevers,
         { [`packages/distributed/src/${file}.ts`]: `import 'packages/distributed/src/embedded/server.ts'` },
         /pure and must not import distributed\/embedded/,
       ],
       [
-        `${file} that imports node:*`,
+        `${file} importing node:*`,
         rules.nevers,
         { [`packages/distributed/src/${file}.ts`]: `import { createHash } from 'node:crypto'` },
         /pure and must not import node:crypto/,
       ],
       [
-        `${file} that queues a microtask`,
+        `${file} queuing a microtask`,
         rules.testRunners,
         { [`packages/distributed/src/${file}.ts`]: 'queueMicrotask(f)' },
         /take queueMicrotask away/,
       ],
       [
-        `${file} that sets a timer`,
+        `${file} setting a timer`,
         rules.purity,
         { [`packages/distributed/src/${file}.ts`]: 'setTimeout(f, 1)' },
         /uses setTimeout/,
       ],
       [
-        `${file} that draws random numbers`,
+        `${file} calling Math.random`,
         rules.purity,
         { [`packages/distributed/src/${file}.ts`]: 'const x = Math.random()' },
         /uses Math.random/,
@@ -151,26 +151,31 @@ describe('the architecture rules', () => {
       ['redis/store', 'embedded'],
       ['cli', 'deprecated'],
     ].map(([lower, upper]): (typeof cases)[number] => [
-      `${lower} that knows ${upper}`,
+      `${lower} importing ${upper}`,
       rules.layers,
       { [`packages/distributed/src/${lower}/a.ts`]: `import 'packages/distributed/src/${upper}/b.ts'` },
       new RegExp(`${lower} must not import ${upper}`),
     ]),
-    ['a folder that is no layer', rules.layers, { 'packages/distributed/src/extra/a.ts': '' }, /extra has no place/],
     [
-      'SQLite that knows Redis',
+      "a folder that isn't assigned to a layer",
+      rules.layers,
+      { 'packages/distributed/src/extra/a.ts': '' },
+      /extra has no place/,
+    ],
+    [
+      'SQLite code that imports Redis code',
       rules.nevers,
       { 'packages/distributed/src/sqlite/a.ts': `import 'packages/distributed/src/redis/format/keys.ts'` },
       /knows nothing of Redis/,
     ],
     [
-      'a front that opens sockets',
+      'shared-cache code that opens sockets',
       rules.seam,
       { 'packages/distributed/src/shared-cache/a.ts': `import { connect } from 'node:tls'` },
       /opens no sockets/,
     ],
     [
-      'a server that imports a topology',
+      'per-server code that imports a topology',
       rules.topology,
       {
         'packages/distributed/src/redis/per-server/a.ts': `import 'packages/distributed/src/redis/transport/topology/cluster.ts'`,
@@ -188,13 +193,13 @@ describe('the architecture rules', () => {
       /only the slot strategy asks transport\./,
     ]),
     [
-      'a store that asks which layout it has',
+      'a store that checks which slot strategy it has',
       rules.topology,
       { 'packages/distributed/src/redis/store/a.ts': "replicas.layout.kind === 'slotted'" },
       /only the slot strategy asks layout\.kind/,
     ],
     [
-      'a store that imports one of the layouts',
+      'a store that imports a specific slot strategy',
       rules.topology,
       {
         'packages/distributed/src/redis/store/a.ts': `import 'packages/distributed/src/redis/slot-strategies/slotted-strategy.ts'`,
@@ -202,7 +207,7 @@ describe('the architecture rules', () => {
       /stay behind SlotStrategy/,
     ],
     [
-      'a front that knows of slots',
+      'shared-cache code that checks for hash slots',
       rules.topology,
       { 'packages/distributed/src/shared-cache/a.ts': 'store.set.layout.isSlotted' },
       /only the slot strategy asks layout\.isSlotted/,
@@ -224,7 +229,7 @@ describe('the architecture rules', () => {
       /stay behind RecordFormat/,
     ],
     [
-      'a server that chooses the real network',
+      'per-server code that imports the RESP transport directly',
       rules.nevers,
       {
         'packages/distributed/src/redis/per-server/a.ts': `import 'packages/distributed/src/redis/transport/resp-transport.ts'`,
@@ -238,31 +243,31 @@ describe('the architecture rules', () => {
       /must not import testing/,
     ],
     [
-      'shipped code that imports the testing of another package',
+      "shipped code that imports another package's testing folder",
       rules.nevers,
       { 'packages/decorators/src/a.ts': `import 'packages/core/src/testing/index.ts'` },
       /must not import testing/,
     ],
     [
-      'a core that imports node:*',
+      'core code that imports node:*',
       rules.portability,
       { 'packages/core/src/a.ts': `import { hrtime } from 'node:process'` },
       /runs everywhere/,
     ],
     [
-      'a core that imports modules of the runtime elsewhere than in the file that is chosen by conditions',
+      'core code that imports node:async_hooks outside runtime/node.ts',
       rules.portability,
       { 'packages/core/src/telemetry.ts': `import 'node:async_hooks'` },
       /runs everywhere/,
     ],
     [
-      'that file, if it imports more',
+      'an import of node:fs in runtime/node.ts',
       rules.portability,
       { 'packages/core/src/runtime/node.ts': `import 'node:fs'` },
       /runs everywhere/,
     ],
     [
-      'a core that imports that file',
+      'core code that imports runtime/node.ts directly',
       rules.nevers,
       {
         'packages/core/src/telemetry.ts': `import 'packages/core/src/runtime/node.ts'`,
@@ -271,25 +276,25 @@ describe('the architecture rules', () => {
       /chosen by the conditions/,
     ],
     [
-      'a core that imports a package',
+      'a third-party import in policies',
       rules.portability,
       { 'packages/policies/src/a.ts': `import x from 'left-pad'` },
       /runs everywhere/,
     ],
     [
-      'a core that uses Buffer',
+      'core code that uses Buffer',
       rules.portability,
       { 'packages/core/src/a.ts': `Buffer.from('x')` },
       /Buffer is not everywhere/,
     ],
     [
-      'an import that leads nowhere',
+      'an unresolved import',
       rules.resolved,
       { 'packages/core/src/a.ts': `import 'packages/core/src/gone'` },
       /leads nowhere/,
     ],
     [
-      'two files in a circle, through a type only',
+      'a cycle between two files, even if one import is type-only',
       rules.fileCircles,
       {
         'packages/core/src/a.ts': `import 'packages/core/src/b.ts'`,
@@ -298,7 +303,7 @@ describe('the architecture rules', () => {
       /a\.ts, packages\/core\/src\/b\.ts/,
     ],
     [
-      'two folders in a circle whose files are in none',
+      'a cycle between two folders, even if their files have no cycle',
       rules.folderCircles,
       {
         'packages/core/src/one/a.ts': `import 'packages/core/src/two/b.ts'`,
@@ -309,7 +314,7 @@ describe('the architecture rules', () => {
       /core\/src\/one, packages\/core\/src\/two/,
     ],
     [
-      'a module and a file above it in a circle',
+      'a cycle between a folder and a file in its parent folder',
       rules.folderCircles,
       {
         'packages/core/src/cache.ts': `import 'packages/core/src/one/b.ts'`,

@@ -89,7 +89,7 @@ describe("the cache doesn't leak memory for", () => {
   it.each([
     ['deleted', 'for (let i = 0; i < size; i++) cache.sync.delete("key " + i)'],
     [
-      'deleted after a walk over them was left',
+      'deleted after a keys() iterator was abandoned',
       'cache.sync.keys().next(); for (let i = 0; i < size; i++) cache.sync.delete("key " + i)',
     ],
     ['deleted by prefix', 'cache.sync.deleteByPrefix("key")'],
