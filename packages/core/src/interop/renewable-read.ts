@@ -1,12 +1,12 @@
 /**
- * A "sighting" is the result of a shared cache read that can later renew the entry's TTL without reading it again. It's
- * used for sessions and for change data capture cursors.
+ * A *renewable read* is the result of a shared cache read that can later renew the entry's TTL without reading it
+ * again. It's used for sessions and for change data capture cursors.
  */
 import type { Cache, Duration } from '../cache.js'
 
 /**
- * The key of the method that returns a `RenewableRead`. It uses `Symbol.for` so that it works across the CommonJS and ESM
- * builds.
+ * The key of the method that returns a `RenewableRead`. It uses `Symbol.for` so that it works across the CommonJS and
+ * ESM builds.
  */
 export const READ_RENEWABLE: unique symbol = Symbol.for('@mtaio/sight')
 

@@ -29,6 +29,7 @@ export interface FollowedColumn {
   readonly name: string
   /** The column's index in a row. */
   readonly place: number
+  /** Normalizes the column's values for row keys. */
   readonly speller: Normalizer
 }
 

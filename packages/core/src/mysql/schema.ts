@@ -63,8 +63,8 @@ export class Schema implements SchemaObserver {
   }
 
   /**
-   * Rereads the table definitions that may be outdated. Returns the same `WatchedTables` object as before unless one has
-   * changed.
+   * Rereads the table definitions that may be outdated. Returns the same `WatchedTables` object as before unless one
+   * has changed.
    */
   async refresh(): Promise<WatchedTables> {
     if (this.#watchedTables !== undefined && this.#doubted.size + this.#altered.size === 0) return this.#watchedTables

@@ -17,8 +17,8 @@ export interface StoreCacheOptions<T = any> extends Omit<SharedCacheOptions<T>, 
 
 const KNOWN = ['store', ...SHARED_OPTIONS.filter((name) => name !== 'namespace')] as const
 
-// `SharedCacheImpl` implements the cache methods. Cast it to the public interface, so that the published types show that
-// interface's overloads and no internals.
+// `SharedCacheImpl` implements the cache methods. Cast it to the public interface, so that the published types show
+// that interface's overloads and no internals.
 export const SharedCacheBase = SharedCacheImpl as new <T>(root: object) => SharedCache<T>
 
 /**

@@ -9,7 +9,7 @@ export interface Latency {
 
 /**
  * Maps each cumulative server counter to its INFO field. `hits` and `misses` count every key lookup, including mtaio's
- * metadata keys, so their ratio isn't the application's hit rate.
+ * internal keys, so their ratio isn't the application's hit rate.
  */
 const COUNTERS = {
   commands: 'total_commands_processed',

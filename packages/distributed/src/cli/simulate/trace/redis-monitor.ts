@@ -10,7 +10,7 @@ const ONE_KEY_READS = new Set([
   ...['SMEMBERS', 'SISMEMBER', 'ZRANGE', 'ZREVRANGE', 'ZRANGEBYSCORE', 'ZREVRANGEBYSCORE', 'ZSCORE'],
 ])
 /**
- * Matches mtaio's metadata keys, `namespace//…` and `namespace#//…`, but not its entries, `namespace:…`. In Redis
+ * Matches mtaio's internal keys, `namespace//…` and `namespace#//…`, but not its entries, `namespace:…`. In Redis
  * Cluster, a hash tag follows the slashes. A root namespace can contain colons but not slashes.
  */
 const INTERNAL_KEY = /^(?:[^:/][^:]*|[^/]+#)\/\/(?:\{\w+\})?[a-z]/
