@@ -1,5 +1,5 @@
 /**
- * Reads the cache's small metadata keys, such as its record format and server list. Reads in the same tick are batched
+ * Reads the cache's small internal keys, such as its record format and server list. Reads in the same tick are batched
  * as far as hash slots allow, because some services bill per command.
  */
 import { unexpectedReplyError } from '../transport/errors.js'

@@ -29,6 +29,7 @@ export interface QuorumOptions {
 }
 
 export interface Quorums {
+  /** The number of replicas of each key. */
   readonly copies: number
   readonly read: number
   readonly write: number

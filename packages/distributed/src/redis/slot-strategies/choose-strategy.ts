@@ -1,5 +1,5 @@
 /**
- * Selects the key layout based on whether the servers use hash slots. No other code above the transport makes this
+ * Selects the slot strategy based on whether the servers use hash slots. No other code above the transport makes this
  * check.
  */
 

@@ -32,8 +32,7 @@ export function fetchBySlot(source: FetchSource, fetches: readonly Fetch[], deli
 }
 
 /**
- * Fetches a record together with the metadata keys in its slot. Each metadata key in another slot takes a separate
- * command.
+ * Fetches a record together with the markers in its slot. Each marker in another slot takes a separate command.
  *
  * @param shared - The separate requests already made in this tick, for reuse. Pass `undefined` to read every key
  *   individually.

@@ -1,7 +1,7 @@
 /**
- * Detects *gaps*: forward jumps of the wall clock relative to the monotonic clock. A gap means that either the wall
- * clock was set or the machine was suspended, which stops the monotonic clock. Only a server's time can tell the two
- * apart.
+ * Detects forward jumps of the wall clock relative to the monotonic clock. A jump (`gap` in property names) means that
+ * either the wall clock was set or the machine was suspended, which stops the monotonic clock. Only a server's time can
+ * tell the two apart.
  */
 import type { Clock } from '@mtaio/core'
 

@@ -12,7 +12,7 @@ import type { Replica } from '../replica.js'
 import { changeDocument } from './documents.js'
 
 /**
- * Stores a *note*, which tells other clients that a server has missed writes, or a *receipt*, which marks a note as
+ * Stores a *note*, which tells other clients that a server has missed writes, or a revision that marks the note as
  * resolved. Does nothing if the same or a later revision is already stored. Resolves to an error on failure.
  */
 export function storeNote(server: Replica, note: MissedWriteNote): Promise<CacheError | undefined> {

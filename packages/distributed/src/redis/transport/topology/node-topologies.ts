@@ -122,7 +122,7 @@ export class NodeTopologies {
     throw notAloneError(detector.address.id, kind)
   }
 
-  /** @param detections - One per address of the node, starting with the one whose probe produced `finding`. */
+  /** @param detectors - One per address of the node, starting with the one whose probe produced `finding`. */
   private create(finding: Finding, detectors: readonly TopologyDetector[]): Topology {
     const addresses = detectors.map(({ address }) => address)
     const first = addresses[0]!
