@@ -99,8 +99,8 @@ export function decryptFormat0(
   if (payload.length < nonceAt + NONCE + TAG) return undefined
   const keyLength = Buffer.alloc(4)
   keyLength.writeUInt32BE(Buffer.byteLength(key))
-  const head = envelope.subarray(0, envelope.length - CHECKSUM_BYTES - payload.length)
-  const context = Buffer.concat([keyLength, Buffer.from(key), head, payload.subarray(0, nonceAt)])
+  const header = envelope.subarray(0, envelope.length - CHECKSUM_BYTES - payload.length)
+  const context = Buffer.concat([keyLength, Buffer.from(key), header, payload.subarray(0, nonceAt)])
   for (const secret of secrets) {
     const derived = hkdfSync('sha256', secret, payload.subarray(nonceAt - SALT, nonceAt), 'mtaio/envelope/1', 32)
     const nonce = payload.subarray(nonceAt, nonceAt + NONCE)

@@ -70,14 +70,14 @@ export class Format0Registers {
   async probe(node: RemoteServer): Promise<void> {
     if (this.#probed.has(node)) return
     const keys = [this.#keyOf('newest', this.root), this.#keyOf('cleared', this.root), `!whole:${this.root}`]
-    const answers = await Promise.all(keys.map((key) => sendInBackground(node, ['GET', key])))
-    for (const { reply } of answers) {
+    const results = await Promise.all(keys.map((key) => sendInBackground(node, ['GET', key])))
+    for (const { reply } of results) {
       if (!(reply instanceof Uint8Array)) continue
       this.isPresent = true
       // Registers are a minute ahead, and what is written now has to be newer.
       if (hasVersion(reply)) node.deps.time.observe(reply, VERSION_AT)
     }
-    if (!answers.some(({ error }) => isTransient(error))) this.#probed.add(node)
+    if (!results.some(({ error }) => isTransient(error))) this.#probed.add(node)
   }
 
   /** The registers that are read with every entry of a namespace. */

@@ -115,13 +115,13 @@ async function runScript(
   const keys = [...timestamps, ...conditions.map(({ key }) => key)]
   const args = argumentsOf(timestamps.length, options.isAtomic ? 'all' : 'each', conditions)
   const script = oldServers.has(node) ? SET_IF_NEWER : SET_IF_NEWEST
-  const answer = await node.runScript(script, keys, args, options, options.onSlow)
-  if (script === SET_IF_NEWEST && isLuaRefusal(answer.error)) {
+  const result = await node.runScript(script, keys, args, options, options.onSlow)
+  if (script === SET_IF_NEWEST && isLuaRefusal(result.error)) {
     oldServers.add(node)
     return runScript(node, writes, options, oldServers)
   }
-  if (answer.error !== undefined) return answer
-  const { reply } = answer
+  if (result.error !== undefined) return result
+  const { reply } = result
   const isOutcome = Array.isArray(reply) ? reply.length === conditions.length : Number(reply) === 1
   if (!isOutcome) return { error: unexpectedReplyError(node.id), mayHaveRun: true }
   const outcomes = writes.map(() => DONE)
@@ -174,8 +174,8 @@ async function compareTimestamps(
   options: SendOptions,
   keysFor: (write: Write) => readonly string[],
 ): Promise<Applied> {
-  const answers = new Map<string, Promise<CommandResult>>()
-  const found = await Promise.all(writes.map((write) => newestTimestamp(node, keysFor(write), options, answers)))
+  const results = new Map<string, Promise<CommandResult>>()
+  const found = await Promise.all(writes.map((write) => newestTimestamp(node, keysFor(write), options, results)))
   const outcomes: WriteOutcome[] = []
   for (const [i, timestamp] of found.entries()) {
     if (timestamp !== undefined && 'error' in timestamp) return timestamp
@@ -190,11 +190,11 @@ export async function newestTimestamp(
   node: RemoteServer,
   keys: readonly string[],
   { deadline }: Pick<SendOptions, 'deadline'>,
-  answers = new Map<string, Promise<CommandResult>>(),
+  results = new Map<string, Promise<CommandResult>>(),
 ): Promise<Version | undefined | Failure> {
-  for (const key of keys) if (!answers.has(key)) answers.set(key, node.request(['GET', key], { deadline }))
+  for (const key of keys) if (!results.has(key)) results.set(key, node.request(['GET', key], { deadline }))
   let found: Version | undefined
-  for (const { reply, error } of await Promise.all(keys.map((key) => answers.get(key)!))) {
+  for (const { reply, error } of await Promise.all(keys.map((key) => results.get(key)!))) {
     if (error !== undefined) return { error, mayHaveRun: false }
     if (reply instanceof Uint8Array && hasVersion(reply)) found = newest(found, copyVersion(reply, VERSION_AT))
   }
@@ -225,9 +225,9 @@ export async function incrementFormat1(
   const numbers = [by, now, expiry, ttl, checksumSeed(key)].map(String)
   const args = [time.nextVersion(), ...numbers, newest(dead, options.deleted) ?? '', mayStart ? '' : 'existing']
   const keys = [key, ...oldLayout.withEntry(timestamps)]
-  const answer = await node.runScript(INCREMENT_FORMAT_1, keys, args, { deadline, once: true })
-  if (answer.error !== undefined) return { kind: 'failed', ...answer }
-  const { reply } = answer
+  const result = await node.runScript(INCREMENT_FORMAT_1, keys, args, { deadline, once: true })
+  if (result.error !== undefined) return { kind: 'failed', ...result }
+  const { reply } = result
   if (!(reply instanceof Uint8Array)) return { kind: !mayStart && Number(reply) === 1 ? 'missing' : 'read-and-replace' }
   if (reply.length > VERSION_BYTES) return { kind: 'sum', record: options.decode(reply.slice()) }
   // The reply is the timestamp of another client. The next attempt draws a version past it.

@@ -230,14 +230,14 @@ export class MixedFormat implements RecordFormat {
    * a counter instead.
    */
   async #refusalOf(node: RemoteServer, request: IncrementRequest, deadline: number): Promise<Incremented | undefined> {
-    const [cleared, head] = await Promise.all([
+    const [cleared, header] = await Promise.all([
       newestTimestamp(node, clearedKeysOf(request.space), { deadline }),
       node.request(['GETRANGE', request.key, '0', '15'], { deadline }),
     ])
     if (cleared === undefined) return undefined
     if ('error' in cleared) return { kind: 'failed', ...cleared }
     node.deps.time.observe(cleared)
-    const { reply, error } = head
+    const { reply, error } = header
     const isOlder = reply instanceof Uint8Array && hasVersion(reply) && compareVersions(reply, cleared, VERSION_AT) < 0
     return isOlder || error !== undefined ? { kind: 'read-and-replace' } : undefined
   }
