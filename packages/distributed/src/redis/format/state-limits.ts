@@ -1,13 +1,16 @@
-/** The times that several parts of the legacy code must agree on. */
+/** Time limits that the legacy, negotiation, and migration code must agree on. */
 
-/** No client writes format 1 on knowledge that is older than this, ms. `migrate` waits this long before it converts. */
+/**
+ * A client writes format 1 only if it has read the state within this many milliseconds. `migrate` waits this long
+ * before converting records.
+ */
 export const MAX_STATE_AGE = 1000
 
 /**
- * No client takes a key space for current on knowledge that is older than this, ms. After a change to `'mixed'` the presence key lasts
- * longer than that, and `migrate` waits longer before it deletes the key.
+ * A client considers a key space current only if it has read the state within this many milliseconds. After a change to
+ * `'mixed'`, the presence key outlasts this limit, and `migrate` waits longer before deleting it.
  */
 export const MAX_CURRENT_AGE = 45_000
 
-/** The longest that a call waits for the state, ms. */
+/** The maximum time that a call waits for the state, in milliseconds. */
 export const STATE_TIMEOUT = 250

@@ -1,9 +1,9 @@
 /**
- * The MessagePack of stored format 0: msgpackr's, with `structuredClone`. A map is a `Map`, and extensions carry sets, errors,
- * regular expressions, typed arrays, large BigInts and objects that occur more than once.
+ * Reads format 0's MessagePack, which msgpackr wrote with `structuredClone`. Maps decode to `Map`, and extensions hold
+ * sets, errors, regular expressions, typed arrays, large BigInts, and repeated objects.
  *
- * msgpackr itself is not used: it trusts the lengths that it reads, and without its native add-on it drops a byte order
- * mark at the start of a string.
+ * We don't use msgpackr itself because it trusts the lengths that it reads. Without its native add-on, it also drops a
+ * byte order mark at the start of a string.
  */
 import { MsgpackReader } from '../../codec/msgpack-reader.js'
 import {
@@ -28,7 +28,7 @@ const TYPED_ARRAY = 0x74
 const REGEXP = 0x78
 
 const ERRORS = [Error, EvalError, RangeError, ReferenceError, SyntaxError, TypeError, URIError]
-/** By their codes. */
+/** Indexed by type code. */
 const TYPED_ARRAYS: readonly (new (buffer: ArrayBuffer) => object)[] = [
   ...[Int8Array, Uint8Array, Uint8ClampedArray, Int16Array, Uint16Array, Int32Array, Uint32Array],
   ...[Float32Array, Float64Array, BigInt64Array, BigUint64Array],
@@ -48,7 +48,7 @@ export class Format0Reader extends MsgpackReader {
     return map
   }
 
-  /** When a record id is defined again with the same names, these are a pointer to the first list. */
+  /** When a record ID is redefined with the same names, they're stored as a pointer to the first list. */
   protected override names(): readonly string[] {
     if (this.bytes[this.at] !== FIXEXT4) return super.names()
     this.skip(1)
@@ -71,7 +71,7 @@ export class Format0Reader extends MsgpackReader {
     return super.extension(length, type, level)
   }
 
-  /** Reads the array that follows the one byte of an extension. */
+  /** Reads the array that follows a one-byte extension. */
   private parts(level: number): unknown[] {
     this.skip(1)
     this.open(1, level)
@@ -102,9 +102,9 @@ export class Format0Reader extends MsgpackReader {
   }
 }
 
-/** A value that may contain itself. Pointers to it get a stand-in, which is filled when the value has been read. */
+/** A value that may contain itself. Pointers to it get a placeholder (`standIn`), which is populated afterward. */
 interface Cycle {
-  /** Where its first token is. */
+  /** The offset of the value's first token. */
   readonly start: number
   standIn?: object
 }

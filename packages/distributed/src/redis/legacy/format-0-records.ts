@@ -1,10 +1,11 @@
 /**
- * Tells the records of format 0 from those of format 1, and decrypts them. Both have the same envelope and the same first byte.
- * They differ in:
+ * Distinguishes format 0 records from format 1 records, and decrypts them. The formats have the same envelope and first
+ * byte, but differ in these ways:
  *
- * - bytes 16 and 17: in format 0 the stale time in seconds and the time of the load in ms, each as a coarse number
- * - encryption: u8 length and id of the secret, 16 bytes salt, 12 nonce, the ciphertext, 16 tag; the key is HKDF-SHA-256 of the salt
- * - compression and codecs: see `format-0-values.ts`
+ * - In format 0, bytes 16 and 17 hold the approximate stale time in seconds and load time in milliseconds.
+ * - An encrypted format 0 payload holds the secret's ID with a u8 length, a 16-byte salt, a 12-byte nonce, the
+ *   ciphertext, and a 16-byte tag. The key is derived with HKDF-SHA-256 using the salt.
+ * - Compression and codecs differ, as described in `format-0-values.ts`.
  */
 
 import { createDecipheriv, hkdfSync } from 'node:crypto'
@@ -13,7 +14,7 @@ import * as token from '../../codec/msgpack-tokens.js'
 import { asBuffer, decodeUtf8, isWellFormed } from '../../codec/utf8.js'
 import { CHECKSUM_BYTES, GRACE_AT } from './format-1-envelope.js'
 
-/** `'json-or-buffer'`: the codec 3 is JSON in format 0 and a `Buffer` in format 1, and the bytes are JSON. */
+/** `'json-or-buffer'` means valid JSON with codec 3, which is JSON in format 0 but a `Buffer` in format 1. */
 export type PayloadKind = 'format-0' | 'format-1' | 'alike' | 'json-or-buffer'
 
 const SALT = 16
@@ -24,12 +25,12 @@ const JSON_STARTS = Buffer.from('{["tfn')
 const SHARED_EXTENSIONS = [token.UNDEFINED_EXTENSION, token.RECORD_EXTENSION, token.TIMESTAMP_EXTENSION]
 
 /**
- * Which format has written a payload that is not encrypted. `'alike'` if it means the same in both.
+ * Returns the format of an unencrypted payload, or `'alike'` if it means the same in both.
  *
- * @param isJsonLikely - whether to find out if a `Buffer` could be JSON, which takes as long as parsing it
+ * @param isJsonLikely - Whether to check if a `Buffer` could be JSON, which requires parsing it.
  */
 export function kindOf({ codec, compressed, payload }: Encoded, isJsonLikely: boolean): PayloadKind {
-  // No deflate stream that is shorter than its content begins with one of these.
+  // A deflate stream that's shorter than its content never starts with 1 or 2.
   if (compressed) return payload[0] === 1 || payload[0] === 2 ? 'format-0' : 'format-1'
   if (codec === MSGPACK) return hasStructuredClone(payload) ? 'format-0' : 'alike'
   if (codec === BUFFER) return kindOfCodec3(payload, isJsonLikely)
@@ -37,7 +38,7 @@ export function kindOf({ codec, compressed, payload }: Encoded, isJsonLikely: bo
   return codec >= CUSTOM_TEXT ? 'format-0' : 'format-1'
 }
 
-/** Format 0 stored neither numbers nor well-formed strings as JSON, and all other strings under any codec. */
+/** Format 0 never stored numbers or well-formed strings as JSON, but used JSON for other strings with any codec. */
 function kindOfCodec3(payload: Uint8Array, isJsonLikely: boolean): PayloadKind {
   if (!JSON_STARTS.includes(payload[0] ?? 0)) return 'format-1'
   if (!isJsonLikely && payload[0] !== JSON_STARTS[2]) return 'alike'
@@ -52,7 +53,7 @@ function kindOfCodec3(payload: Uint8Array, isJsonLikely: boolean): PayloadKind {
   }
 }
 
-/** Whether MessagePack has a map or an extension of structured clones. Format 1 has neither under this codec. */
+/** Checks for a MessagePack map or structured clone extension. Format 1 uses neither with this codec. */
 function hasStructuredClone(payload: Uint8Array): boolean {
   const bytes = asBuffer(payload)
   const sizeAt = (at: number, width: number): number => (at + width > bytes.length ? 0 : bytes.readUIntBE(at, width))
@@ -70,7 +71,7 @@ function hasStructuredClone(payload: Uint8Array): boolean {
     } else if (first >= token.UINT8) at += 1 << ((first - token.UINT8) % 4)
     else if (first === token.FLOAT64) at += 8
     else if (first >= token.EXT8) {
-      // The only shared one is a date of twelve bytes.
+      // The only such extension in both formats is a 12-byte date.
       if (first !== token.EXT8 || bytes[at + 1] !== token.TIMESTAMP_EXTENSION) return true
       at += 2 + bytes[at]!
     } else if (first >= token.BIN8) at += (1 << (first - token.BIN8)) + sizeAt(at, 1 << (first - token.BIN8))
@@ -78,16 +79,16 @@ function hasStructuredClone(payload: Uint8Array): boolean {
   return false
 }
 
-/** How long format 0 keeps a record after its expiry, ms. */
+/** Returns how long format 0 keeps a record after it expires, in milliseconds. */
 export function format0StaleFor(envelope: Uint8Array): number {
   const code = envelope[GRACE_AT]!
   return 1000 * (code < 8 ? code : (8 + (code & 7)) * 2 ** ((code >>> 3) - 1))
 }
 
 /**
- * Returns the plain payload; `undefined` if none of the secrets has encrypted it under this key in format 0.
+ * Decrypts a format 0 payload. Returns `undefined` if none of the secrets works for this key.
  *
- * @param payload - the part of `envelope` that holds it
+ * @param payload - The encrypted part of `envelope`.
  */
 export function decryptFormat0(
   key: string,
@@ -109,7 +110,7 @@ export function decryptFormat0(
     try {
       return Buffer.concat([decipher.update(payload.subarray(nonceAt + NONCE, -TAG)), decipher.final()])
     } catch {
-      // The ids of that time were names, which today's option does not have: the next secret may be the one.
+      // Format 0 identified secrets by name, but the current option doesn't have names, so try each secret.
     }
   }
   return undefined

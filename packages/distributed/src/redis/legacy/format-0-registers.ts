@@ -1,15 +1,15 @@
 /**
- * How format 0 invalidated: a record that is not newer than a *register* of its namespaces or tags is deleted, or has expired.
- * Registers are tombstones that never expire, on every server. Nothing writes them any more.
+ * Reads format 0 invalidations. A record is deleted or expired unless it's newer than the *registers* of its namespaces
+ * and tags. Registers are permanent tombstones stored on every server, and are no longer written.
  *
- *   !cleared:mtaio/sessions    when the namespace was cleared. With an edition other than 0: when its list of prefixes changed
- *   !prefixes:mtaio/sessions   that list, under the same version. Each item: 14 bytes of version, u16 length, UTF-8
- *   !tag:mtaio:3f2a            when the tags of this bucket were deleted
- *   !stale:mtaio:3f2a          when they were expired. The envelope is followed by that time (u64, ms) and a checksum
- *   !newest:mtaio              the newest register
- *   !whole:mtaio, !members:mtaio   notes on the servers
+ *     !cleared:mtaio/sessions    when the namespace was cleared or, if the edition isn't 0, its prefix list changed
+ *     !prefixes:mtaio/sessions   that list, with the same version. Each item: 14-byte version, u16 length, UTF-8
+ *     !tag:mtaio:3f2a            when this bucket's tags were deleted
+ *     !stale:mtaio:3f2a          when they were expired. That time (u64, ms) and a checksum follow the envelope
+ *     !newest:mtaio              the newest register
+ *     !whole:mtaio, !members:mtaio   information about the servers
  *
- * A Redis Cluster has 16 copies of each register, from `{0}!cleared:mtaio` to `{15}!cleared:mtaio`.
+ * Redis Cluster has 16 copies of each register, from `{0}!cleared:mtaio` to `{15}!cleared:mtaio`.
  */
 
 import { RecentMap } from '@mtaio/core/engine'
@@ -30,21 +30,21 @@ interface PrefixRule {
   readonly version: Version
 }
 
-/** What was last read of a namespace. */
+/** A namespace's register and prefix list, as last read. */
 interface Cleared {
   readonly version: Version
-  /** A `clear` is the rule for the prefix `''`. `undefined`: the list is not read yet. */
+  /** `undefined` until the list has been read. A `clear` is a rule with the prefix `''`. */
   readonly rules: readonly PrefixRule[] | undefined
 }
 
 const REGISTER_BYTES = 28
 const EXPIRED_AT_BYTES = 12
-/** Bytes of prefixes that are remembered. */
+/** The size limit for cached prefixes. */
 const MAX_CACHED_BYTES = 8 * 1024 * 1024
 const ITEM_WEIGHT = 200
 const KEY = /^(?:\{\d+\})?(!(cleared|prefixes|tag|stale|newest|whole|members):(.*))$/s
 
-/** A pattern that matches the keys of format 0 that never expire, and some others. */
+/** Returns a pattern that matches all permanent format 0 keys, and may also match unrelated keys. */
 export function format0PatternOf(root: string): string {
   return `*!*:${escapeGlob(root)}*`
 }
@@ -55,10 +55,10 @@ export function isFormat0Key(root: string, key: string): boolean {
 }
 
 export class Format0Registers {
-  /** True if format 0 has left a key of its own. Only then are registers read. */
+  /** True if a key specific to format 0 has been found. Otherwise, registers aren't read. */
   isPresent = false
   readonly #probed = new WeakSet<RemoteServer>()
-  /** By the path of the namespace. */
+  /** Keyed by namespace path. */
   readonly #known = new RecentMap<Cleared>(MAX_CACHED_BYTES)
 
   constructor(
@@ -74,7 +74,7 @@ export class Format0Registers {
     for (const { reply } of results) {
       if (!(reply instanceof Uint8Array)) continue
       this.isPresent = true
-      // Registers are a minute ahead, and what is written now has to be newer.
+      // Registers are dated a minute ahead, and new writes must have a later version.
       if (hasVersion(reply)) node.deps.time.observe(reply, VERSION_AT)
     }
     if (!results.some(({ error }) => isTransient(error))) this.#probed.add(node)
@@ -90,9 +90,7 @@ export class Format0Registers {
     return tags.flatMap((tag) => ['tag', 'stale'].map((kind) => this.#keyOf(kind, `${path}:${bucketOf(tag)}`)))
   }
 
-  /**
-   * The registers of namespaces that concern a record, and the keys of their lists of prefixes while those are unread.
-   */
+  /** Returns the namespace registers that apply to a record, and the keys of any unread prefix lists. */
   rulingKeys(space: KeySpace, name: string, version: Version): string[] {
     if (!this.isPresent) return []
     return pathsOf(space).flatMap((path) => {
@@ -110,12 +108,12 @@ export class Format0Registers {
     return paths.map((path) => this.#keyOf('prefixes', path))
   }
 
-  /** The newest version of an untagged entry that is deleted, by the registers that were read. */
+  /** Returns the version up to which an untagged entry is deleted, according to the registers read so far. */
   deletedUpTo(space: KeySpace, name: string): Version {
     return pathsOf(space).reduce((found, path) => newest(found, this.#deletedUpTo(space, path, name))!, NO_VERSION)
   }
 
-  /** A register as a marker that stamps nothing; `undefined` if the key is none of a register. */
+  /** Decodes a register as a marker without a stamp. Returns `undefined` if the key isn't a register's. */
   decode(key: string, bytes: Uint8Array | null): Marker | null | undefined {
     const match = this.isPresent ? KEY.exec(key) : null
     if (match === null) return undefined
@@ -125,13 +123,13 @@ export class Format0Registers {
     const version = copyVersion(bytes, VERSION_AT)
     if (kind === 'cleared') this.#learnRegister(path, version)
     if (kind !== 'stale') return markerOf({ version, deleted: version, expiredAt: undefined })
-    // A copy that was made by a repair has no time. The entries had expired long before they were read in any case.
+    // A register copied by a repair doesn't include the time, but its entries expired long before this read anyway.
     const isWhole = bytes.length === REGISTER_BYTES + EXPIRED_AT_BYTES
     const expiredAt = isWhole ? Number(Buffer.from(bytes).readBigUInt64BE(REGISTER_BYTES)) : 1
     return markerOf({ version, deleted: NO_VERSION, expiredAt })
   }
 
-  /** Prefixes concern the entries of the namespace itself, and only `''` those of the ones within it. */
+  /** Prefixes apply to the namespace's own entries. Only `''` also applies to nested namespaces. */
   #deletedUpTo(space: KeySpace, path: string, name: string): Version {
     const known = this.#known.get(path)
     if (known?.rules === undefined) return known?.version ?? NO_VERSION

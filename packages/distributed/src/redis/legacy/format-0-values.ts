@@ -1,9 +1,11 @@
 /**
- * Decodes the values of stored format 0, for their migration. Encryption is removed before.
+ * Decodes format 0 values for migration. They must already be decrypted.
  *
- *   codec  0 bytes · 1 UTF-8 · 2 MessagePack with the structured-clone extensions of msgpackr · 3 JSON · 4 float64 ·
- *          5 Latin-1 · 8–15 codecs of the user
- *   compressed payload: the algorithm (1 deflate, 2 brotli), the length before compression (32 bits), the stream
+ * The codecs are 0 (bytes), 1 (UTF-8), 2 (MessagePack with msgpackr's structured clone extensions), 3 (JSON), 4
+ * (float64), 5 (Latin-1), and 8–15 (custom).
+ *
+ * A compressed payload holds the algorithm (1 for deflate or 2 for Brotli), the 32-bit uncompressed length, and the
+ * stream.
  */
 
 import { CacheSerializationError } from '@mtaio/exceptions'
@@ -14,7 +16,7 @@ import { messageOf } from '../../codec/refusal.js'
 import { asBuffer, decodeUtf8 } from '../../codec/utf8.js'
 import { Format0Reader } from './format-0-msgpack.js'
 
-/** A value, or the bytes that a codec of the user wrote, decompressed. Only that codec can decode them. */
+/** A decoded value, or decompressed bytes that only the custom codec that wrote them can decode. */
 export type Format0Value =
   | { readonly kind: 'value'; readonly value: unknown }
   | { readonly kind: 'custom'; readonly codecId: number; readonly bytes: Uint8Array }
@@ -39,11 +41,11 @@ const DECOMPRESSORS: Readonly<Record<number, 'inflateRawSync' | 'brotliDecompres
 }
 
 /**
- * Returns what a client of format 0 read from a payload. The result holds no part of the payload.
+ * Decodes a payload as a format 0 client would. The result doesn't share memory with the payload.
  *
- * A `Buffer` comes back as a `Uint8Array`, as it did then. A value may contain itself, which later formats refuse.
+ * As in format 0, a `Buffer` is returned as a `Uint8Array`. The value may be circular, which later formats reject.
  *
- * @throws CacheSerializationError if format 0 never wrote these bytes, or they inflate to more than 64 MiB
+ * @throws CacheSerializationError if the bytes aren't valid in format 0, or decompress to more than 64 MiB.
  */
 export function decodeFormat0Value(key: string, { codec, compressed, payload }: Encoded): Format0Value {
   try {

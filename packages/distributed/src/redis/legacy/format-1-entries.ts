@@ -1,10 +1,10 @@
 /**
- * Today's entries as records of format 1, and records of formats 0 and 1 as entries.
+ * Encodes entries as format 1 records, and decodes format 0 and 1 records into entries.
  *
- * - Format 1 has no place for a sliding expiry, a fingerprint or a loaded TTL. They travel as one more tag, which its clients keep and
- *   ignore. That tag also shows that a record is not of format 0.
- * - It encrypts the payload together with the rest of the record: 8 bytes id of the secret, 16 salt, the ciphertext, 16 tag. So an
- *   encrypted entry is decrypted and encrypted again, in either direction.
+ * - Format 1 doesn't have fields for a sliding expiration, fingerprint, or loaded TTL. They're stored in an extra tag,
+ *   which old clients preserve and ignore. That tag also proves that a record isn't in format 0.
+ * - Format 1 encryption binds the payload to the rest of the record, so converting in either direction requires
+ *   re-encrypting it. The layout is an 8-byte secret ID, a 16-byte salt, the ciphertext, and a 16-byte tag.
  */
 import { FOREVER } from '@mtaio/core/engine'
 import { BUFFER, CUSTOM_BYTES, CUSTOM_TEXT, type Encoded } from '../../codec/encoded.js'
@@ -17,24 +17,27 @@ import { decryptFormat0, format0StaleFor, kindOf, type PayloadKind } from './for
 import { decodeFormat0Value } from './format-0-values.js'
 import { decodeEnvelope, encodeEnvelope, type WireRecord } from './format-1-envelope.js'
 
-/** Why an old record cannot be read: its secret is missing, it may be JSON or a `Buffer`, its codec is unknown, or its value. */
+/**
+ * Why an old record can't be read: its secret is missing, it could be JSON or a `Buffer`, its codec is unknown, or its
+ * value is unsupported.
+ */
 export type Obstacle = 'key' | 'ambiguous' | 'codec' | 'value'
 
 /** A record of format 0 or 1. */
 export interface OldRecord {
   readonly wire: WireRecord
-  /** Not encrypted, and in today's encoding, unless there is an obstacle. */
+  /** The decrypted entry in the current encoding, unless there's an obstacle. */
   readonly entry: StoredEntry
-  /** `undefined` if it can be either. */
+  /** `undefined` if the record could be in either format. */
   readonly format: 0 | 1 | undefined
   readonly obstacle: Obstacle | undefined
 }
 
 export interface OldRecordOptions {
   readonly encryption: Encryption
-  /** What a payload is that format 0 reads as JSON and format 1 as a `Buffer`; `undefined` if that is not known. */
+  /** How to read a payload that's JSON in format 0 but a `Buffer` in format 1, or `undefined` if unknown. */
   readonly ambiguous: 'json' | 'buffer' | undefined
-  /** The ids of format 0, besides 15, whose values the cache's `codec` decodes. */
+  /** The format 0 codec IDs, other than 15, that the cache's `codec` can decode. */
   readonly codecIds?: readonly number[] | undefined
 }
 
@@ -43,7 +46,7 @@ const MINUTE = 60_000
 
 type Extension = Pick<StoredEntry, 'sliding' | 'fingerprint' | 'loadedTtl'>
 
-/** @param hasFormat0 - whether the key space has registers of format 0, which must not rule over the record */
+/** @param hasFormat0 - Whether the key space has format 0 registers, which must not apply to this record. */
 export function encodeFormat1(
   entry: StoredEntry,
   version: Version,
@@ -74,7 +77,7 @@ export function encodeFormat1(
   return encodeEnvelope({ ...record, payload: Buffer.concat([keys.source, text]) }, key)
 }
 
-/** @throws CacheSerializationError if the bytes are no record of this key */
+/** @throws CacheSerializationError if the bytes aren't a valid record for this key. */
 export function decodeOldRecord(bytes: Uint8Array, key: string, node: string, options: OldRecordOptions): OldRecord {
   const wire = decodeEnvelope(bytes, key, node)
   const { codec, compressed, expiresAt, grace, tags, payload } = wire
@@ -122,7 +125,7 @@ function decryptFormat1(record: WireRecord, key: string, encryption: Encryption)
   }
 }
 
-/** A value of format 0 in today's encoding, not compressed. */
+/** Converts a format 0 value to the current encoding, without compression. */
 function reencode(key: string, encoded: Encoded, codecIds: readonly number[]): Encoded | Obstacle {
   try {
     const decoded = decodeFormat0Value(key, encoded)
@@ -146,7 +149,7 @@ function extensionIn(text: string): Extension {
   }
 }
 
-/** What is authenticated beside the payload: the rest of the envelope, and the key. */
+/** Returns the additional authenticated data: the rest of the envelope, and the key. */
 function contextOf(record: WireRecord, key: string): Uint8Array {
   return Buffer.concat([encodeEnvelope({ ...record, payload: NO_BYTES }, key), Buffer.from(key)])
 }

@@ -1,18 +1,18 @@
 /**
- * The Lua scripts by which records of format 1 change on a server. Their text must not change: embedded servers know them
- * by digest.
+ * The Lua scripts that write format 1 records. Their text must not change, because embedded servers recognize them by
+ * digest.
  *
- * Versions are bytes 2–15 of an envelope and are compared as unsigned bytes: Lua's `<` on strings depends on the server's
- * locale. The first eight are compared as a float64, which has the same order while the first bit is 0: three times faster than
- * byte by byte. Values of other applications have no version: any record may replace them.
+ * Versions are bytes 2–15 of an envelope. They're compared as unsigned bytes, because Lua's `<` on strings depends on
+ * the server's locale. The first eight are compared as a float64, which is three times faster and gives the same order
+ * as long as the first bit is 0. Other applications' values don't have a version, so any record can replace them.
  */
 
 import type { Script } from '../format/scripts.js'
 import type { Version } from '../format/version.js'
 
 /**
- * `held` returns the first 16 bytes of an envelope, and fails if it may not read them: any record would replace any other.
- * `newer` compares the versions at positions of two strings.
+ * `held` returns an envelope's first 16 bytes. It fails if it isn't allowed to read them, since any record could
+ * otherwise replace any other. `newer` compares the versions at the given positions in two strings.
  */
 const VERSIONS = `local call, pcall, unpack, byte, sub = redis.call, redis.pcall, struct.unpack, string.byte, string.sub
 local keys, argv = KEYS, ARGV
@@ -33,27 +33,35 @@ end
 `
 
 /**
- * Stores records unless there are newer ones.
+ * Stores records unless newer ones exist.
  *
- * `KEYS`: first the invalidation timestamps that no stored record may be older than, then the records' keys.
- * `ARGV[1]`: how many timestamps. `ARGV[2]`: `'each'` stores every record that it can; `'all'` stores all or none; `'move'` is
- * `'each'` for large records, which have been stored under keys of their own: these follow in `KEYS`, and of the envelopes the
- * first 16 bytes do. Redis takes 1.4 ms to hand a script a megabyte, because Lua hashes each byte.
- * Then three lists with an item for each record:
- * - the envelopes; `''` only checks the key (`'all'`),
- * - the TTLs on the server in ms, `'0'` forever, `'-1'` to remove what is stored there and store nothing,
- * - the newest versions that may be stored under the keys, 14 bytes each. With `''`, the envelope's own.
- * If all records have one TTL and none has such a version, that TTL alone follows the envelopes: each argument costs the
- * server time.
+ * `KEYS` lists the invalidation timestamps that the records must not be older than, and then the records' keys.
+ * `ARGV[1]` is the number of timestamps, and `ARGV[2]` is the mode:
  *
- * Returns 1 when everything is stored, else an array: for each record 1, or the 14 bytes of the version in conflict, and a `t`
- * after them if it is that of a timestamp.
- * Idempotent: a record that is there already counts as stored. A tombstone is then not written again, because clients send all
- * timestamps with each new connection, and near caches would drop what these rule over.
+ * - `'each'` stores every record that it can.
+ * - `'all'` stores all records or none.
+ * - `'move'` is like `'each'`, for large records already stored under temporary keys. Those keys come last in `KEYS`,
+ *   and only each envelope's first 16 bytes are passed. Redis takes 1.4 ms to pass a megabyte to a script, because Lua
+ *   hashes every byte.
  *
- * A server that is full (`noeviction`) refuses a script's first write if it may need memory. So a tombstone is written after
- * a DEL, which needs none. A single value that is refused (`'each'`) also deletes the older one, because other replicas may have
- * the new one, and takes its place if it is no longer.
+ * Three lists follow, each with one item per record:
+ *
+ * - The envelopes. In `'all'` mode, `''` only checks the key.
+ * - The server TTLs in milliseconds. `'0'` means no expiration, and `'-1'` deletes the key without storing anything.
+ * - The newest 14-byte version that each key may already hold. `''` means the envelope's own version.
+ *
+ * Each argument costs server time, so if all records have the same TTL and no expected version, only that TTL follows
+ * the envelopes.
+ *
+ * Returns 1 if everything was stored. Otherwise, it returns an array with either 1 or the conflicting 14-byte version
+ * for each record. A timestamp's version is followed by `t`.
+ *
+ * The script is idempotent: a record that already exists counts as stored. An existing tombstone isn't rewritten,
+ * because clients send all timestamps on each new connection, and near caches would drop the affected entries.
+ *
+ * A full server (`noeviction`) rejects a script's first write if it might need memory, so a tombstone is preceded by a
+ * DEL, which doesn't. If a single value is rejected in `'each'` mode, the older value is deleted, because other
+ * replicas may have the new one. The new value then takes its place, unless it's larger.
  */
 export const SET_IF_NEWER: Script = {
   text: `${VERSIONS}local count, each, move, newest = tonumber(argv[1]), argv[2] ~= 'all', argv[2] == 'move'
@@ -110,18 +118,19 @@ return 1
 }
 
 /**
- * The same, but a record of format 2 has a version, too. For a moment of a migration clients write both formats, and a conditional
- * write must not overlook a newer record of the other one. Embedded servers of format 1 lack this script, and have no such records.
+ * Like `SET_IF_NEWER`, but also recognizes the versions of format 2 records. Clients briefly write both formats during
+ * a migration, and a conditional write must not overlook a newer record in the other format. Format 1 embedded servers
+ * don't have this script, but they don't have format 2 records either.
  */
 export const SET_IF_NEWEST: Script = {
   text: SET_IF_NEWER.text.replace('byte(head) == 1', '(byte(head) == 1 or byte(head) == 2)'),
   sha1: '20ac526e5eee9be09ee053a52b2e8b4eefe0885a',
 }
 
-/** What `SET_IF_NEWER` gets for a key. */
+/** The input to `SET_IF_NEWER` for one key. */
 export interface ConditionalWrite {
   readonly envelope: Uint8Array | ''
-  /** ms */
+  /** In milliseconds. */
   readonly ttl: number
   readonly expected?: Version | undefined
 }
@@ -139,18 +148,27 @@ export function argumentsOf(
 }
 
 /**
- * Adds to a number, atomically.
+ * Increments a number atomically.
  *
- * `KEYS[1]`: the record's key; `KEYS[2…]`: the invalidation timestamps that rule over it.
- * `ARGV`: 1 a new version; 2 what to add; 3 the time now, ms since the epoch; 4 when a new record expires, ms since the epoch,
- * `'0'` for never; 5 the TTL of a new record on the server, ms, `'0'` forever; 6 the seed of the record's checksum;
- * 7 `''`, or a version: records that are not newer count as absent; 8 `'existing'` starts no counter where there is no record.
+ * `KEYS[1]` is the record's key, and the other keys are the invalidation timestamps that apply to it. `ARGV` holds:
  *
- * Returns the envelope that is stored now (36 bytes: a float64 as its payload). An existing number keeps its expiry. Returns
- * the 14 bytes of a timestamp when the new version is older than it, 0 when the value is not a plain number (another type,
- * NaN, tagged, encrypted), and 1 where there is no record to add to; nothing is changed then.
+ * 1. A new version.
+ * 2. The amount to add.
+ * 3. The current time, in milliseconds since the epoch.
+ * 4. When a new record expires, in milliseconds since the epoch, or `'0'` for never.
+ * 5. A new record's server TTL in milliseconds, or `'0'` for none.
+ * 6. The seed for the record's checksum.
+ * 7. A version up to which records count as absent, or `''`.
+ * 8. `'existing'` to avoid creating a counter if there's no record.
  *
- * A server that is full refuses the new sum until the old one is deleted.
+ * Returns the stored 36-byte envelope, whose payload is a float64. An existing number keeps its expiration time. If
+ * nothing was changed, it returns one of these instead:
+ *
+ * - A timestamp's 14-byte version, if the new version is older.
+ * - 0, if the value isn't a plain number (it's another type, NaN, tagged, or encrypted).
+ * - 1, if there's no record to add to.
+ *
+ * A full server rejects the new sum until the old one is deleted.
  */
 export const INCREMENT_FORMAT_1: Script = {
   text: `${VERSIONS}local T = {[0] = 0, 0x1db71064, 0x3b6e20c8, 0x26d930ac, 0x76dc4190, 0x6b6b51f4, 0x4db26158, 0x5005713c,

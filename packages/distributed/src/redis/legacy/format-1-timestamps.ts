@@ -1,14 +1,14 @@
 /**
- * How format 1 invalidates: a record that is older than the *timestamp* of its namespace or of one of its tags is deleted, or has
- * expired. A timestamp is a tombstone that never expires, on every server.
+ * Format 1 invalidation. A record is deleted or expired if it's older than the *timestamp* of its namespace or one of
+ * its tags. A timestamp is a permanent tombstone stored on every server.
  *
- *   mtaio//cleared     when the namespace was cleared
- *   mtaio//loads       loads that began before this are not stored (`deleteByPrefix`)
- *   mtaio//tag/3f2a    when the tags of this bucket were invalidated: all tags share 65,536 buckets
- *   mtaio//latest      the newest of these timestamps, for all namespaces
- *   mtaio//nodes       the servers that its clients use; it ends 150 s after their last call
+ *     mtaio//cleared     when the namespace was cleared
+ *     mtaio//loads       loads that began before this time aren't stored (`deleteByPrefix`)
+ *     mtaio//tag/3f2a    when this bucket's tags were invalidated; all tags share 65,536 buckets
+ *     mtaio//latest      the newest of these timestamps across all namespaces
+ *     mtaio//nodes       the servers that format 1 clients use; expires 150 seconds after their last call
  *
- * A missing timestamp means "never invalidated", so a server that evicts one brings entries back.
+ * A missing timestamp means "never invalidated," so evicting one restores invalidated entries.
  */
 import { murmur3 } from '../format/hash.js'
 import { type KeySpace, TAG_SEED } from '../format/keys.js'
@@ -16,19 +16,19 @@ import type { Marker } from '../format/marker.js'
 import { instantOf, timeOf, VERSION_BYTES, type Version, writerOf } from '../format/version.js'
 import { decodeEnvelope, encodeEnvelope, tombstoneOf, type WireRecord } from './format-1-envelope.js'
 
-/** How far timestamps are ahead of the shared time, ms: more than clients can be apart. Later writes move past them. */
+/**
+ * How far timestamps are ahead of the shared time, in milliseconds. This exceeds the possible clock skew between
+ * clients. Later writes get versions past the timestamp.
+ */
 export const AHEAD = 10_000
 
-/**
- * The TTL of the presence key, ms. A client of format 1 renews the key with a call, unless it has done so in the last
- * 60 s.
- */
+/** The presence key's TTL, in milliseconds. A format 1 client's calls renew the key at most every 60 seconds. */
 export const PRESENCE_TTL = 150_000
 
-/** Who has written a timestamp: the edition of its version. */
+/** The kind of client that wrote a timestamp, stored in its version's edition field. */
 export const Origin = {
   oldClient: 0,
-  /** A client of today, in a mixed key space. */
+  /** A current client in a mixed key space. */
   mixed: 1,
   /** A client that does not know yet whether the key space is mixed. */
   provisional: 2,
@@ -39,7 +39,7 @@ export type Origin = (typeof Origin)[keyof typeof Origin]
 
 export interface Timestamp {
   readonly version: Version
-  /** Older entries are deleted. Those from here to `version` have expired. */
+  /** Entries older than this are deleted, and those between this and `version` are expired. */
   readonly deleted: Version
   /** ms since the epoch. */
   readonly expiredAt: number | undefined
@@ -55,7 +55,7 @@ export function withOrigin(version: Version, origin: Origin): Version {
   return Uint8Array.of(...version.subarray(0, -2), 0, origin)
 }
 
-/** The paths of the namespace and of those above it, the cache itself first. */
+/** Returns the paths of the namespace and its ancestors, starting with the root. */
 export function pathsOf({ root, names }: KeySpace): string[] {
   return [root, ...names].map((_, depth) => [root, ...names.slice(0, depth)].join('/'))
 }
@@ -85,14 +85,17 @@ export function presenceKeyOf(root: string): string {
   return `${root}//nodes`
 }
 
-/** The kind of a timestamp of the cache `root`, and the names of its namespace joined by `/`; `undefined` for any other key. */
+/**
+ * Returns a timestamp key's kind and `/`-separated namespace path, or `undefined` if the key isn't a timestamp under
+ * `root`.
+ */
 export function parseTimestampKey(root: string, key: string): { kind: string; path: string } | undefined {
   const match =
     key.startsWith(root) && /^((?:\/[^/:]+)*)\/\/(cleared$|loads$|tag(?=\/[\da-f]{4}$))/.exec(key.slice(root.length))
   return match ? { kind: match[2]!, path: match[1]!.slice(1) } : undefined
 }
 
-/** @param expiry - makes it end the TTL of older entries instead of deleting them; those up to `deleted` stay deleted */
+/** @param expiry - Expires older entries instead of deleting them. Entries up to `deleted` stay deleted. */
 export function encodeTimestamp(
   key: string,
   version: Version,
@@ -106,7 +109,7 @@ export function encodeTimestamp(
   return encodeEnvelope(tombstoneOf(version, 0, payload), key)
 }
 
-/** Returns `undefined` if there is none, or it is damaged. */
+/** Returns `undefined` if the timestamp is missing or corrupt. */
 export function decodeTimestamp(key: string, bytes: Uint8Array | null): Timestamp | undefined {
   let record: WireRecord
   try {
@@ -121,7 +124,7 @@ export function decodeTimestamp(key: string, bytes: Uint8Array | null): Timestam
   return { version, deleted: payload.slice(0, VERSION_BYTES), expiredAt }
 }
 
-/** A timestamp as a marker that stamps nothing, so that one rule judges the records of both formats. */
+/** Converts a timestamp to a marker without a stamp, so that the same code can classify records in both formats. */
 export function markerOf({ version, deleted, expiredAt }: Timestamp): Marker {
   const instant = instantOf(version)
   return {

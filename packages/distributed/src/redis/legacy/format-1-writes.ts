@@ -1,4 +1,4 @@
-/** Sends writes of format 1 to one server, by the scripts that every embedded server knows. */
+/** Sends format 1 writes to one server, using scripts that every embedded server supports. */
 
 import { checksumSeed, hasVersion, MIN_TTL, type StoredRecord, VERSION_AT } from '../format/envelope.js'
 import { keysOf, NO_MARKERS, Opcode } from '../format/script-arguments.js'
@@ -59,9 +59,9 @@ export function applyFormat1(
 }
 
 /**
- * Runs a script that cannot read the timestamps of its writes, and compares them here: before an atomic decision, and
- * after any other write. A loaded value needs both comparisons, because once it is stored it can be read, and blocks
- * its own next version.
+ * Runs a script that can't read its writes' timestamps, and checks them on the client instead: before an atomic
+ * conditional write, and after any other write. A fill needs both checks, because once it's stored, it's readable and
+ * blocks its own next version.
  */
 export async function withTimestamps(
   node: RemoteServer,
@@ -85,18 +85,18 @@ export async function withTimestamps(
   if (after.error !== undefined) return { error: after.error, mayHaveRun: true }
   const isOverruled = (i: number): boolean => applied.outcomes[i]!.kind === 'done' && after.outcomes[i] !== DONE
   const refused = passed.filter((write, i) => write.fence !== undefined && isOverruled(i))
-  // Refused loads are withdrawn, because reads ignore the timestamp of a `deleteByPrefix` and would find them.
+  // Rejected fills must be removed, because reads ignore `deleteByPrefix` timestamps and would return them.
   if (refused.length > 0) await run(refused.map(withdrawalOf))
   const outcomes = passed.map((_, i) => (isOverruled(i) ? withWriter(after.outcomes[i]!) : applied.outcomes[i]!))
   return { outcomes: before.outcomes.map((outcome) => (outcome === DONE ? outcomes.shift()! : outcome)) }
 }
 
-/** A write that has replaced the older record is not repeated after a later invalidation by its own client. */
+/** Adds the timestamp's writer, so that a stored write isn't retried after its own client has invalidated it. */
 function withWriter(outcome: WriteOutcome): WriteOutcome {
   return outcome.kind === 'older' ? { ...outcome, writer: writerOf(outcome.version) } : outcome
 }
 
-/** Removes that record, and no other one. */
+/** Builds a write that removes this exact record. */
 function withdrawalOf({ key, envelope }: Write): Write {
   return { action: Opcode.remove, key, envelope, ttl: 0, markers: NO_MARKERS, expected: NO_VERSION }
 }
@@ -133,7 +133,7 @@ async function runScript(
     else if (options.isAtomic || timestampsOf(write).length >= timestamps.length)
       outcomes[index] = olderThan(write, timestampsOf(write), version)
     else {
-      // The timestamp may be that of another record in this command.
+      // The timestamp may belong to another record in this command.
       const alone = await runScript(node, [write], options, oldServers)
       if (alone.error !== undefined) return alone
       outcomes[index] = alone.outcomes[0]!
@@ -146,7 +146,7 @@ function timestampsOf({ markers, isCopy }: Write): readonly string[] {
   return isCopy ? [] : keysOf(markers)
 }
 
-/** @param timestamps - those of the write that the script can read */
+/** @param timestamps - The write's timestamp keys that the script can read. */
 function conditionsOf(write: Write, index: number, timestamps: readonly string[]): Condition[] {
   const { action, key, envelope, ttl, expected } = write
   if (action !== Opcode.check) return [{ key, index, envelope, ttl: action === Opcode.remove ? -1 : ttl, expected }]
@@ -185,7 +185,7 @@ async function compareTimestamps(
   return { outcomes }
 }
 
-/** @param answers - those that other calls have asked for at the same moment */
+/** @param results - Reads shared with concurrent calls, by key. */
 export async function newestTimestamp(
   node: RemoteServer,
   keys: readonly string[],
@@ -207,7 +207,7 @@ export async function incrementFormat1(
   options: {
     readonly deadline: number
     readonly mayStart: boolean
-    /** A counter that is not newer counts as absent. */
+    /** A counter at or below this version counts as absent. */
     readonly deleted: Version | undefined
     decode(bytes: Uint8Array): StoredRecord
   },
@@ -230,7 +230,7 @@ export async function incrementFormat1(
   const { reply } = result
   if (!(reply instanceof Uint8Array)) return { kind: !mayStart && Number(reply) === 1 ? 'missing' : 'read-and-replace' }
   if (reply.length > VERSION_BYTES) return { kind: 'sum', record: options.decode(reply.slice()) }
-  // The reply is the timestamp of another client. The next attempt draws a version past it.
+  // The reply is another client's timestamp. Observing it gives the next attempt a later version.
   time.observe(reply)
   return { kind: 'again' }
 }

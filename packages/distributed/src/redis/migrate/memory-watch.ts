@@ -1,13 +1,14 @@
 /**
- * Stops a migration before it makes a server evict. Converted entries are larger and each tag gets a marker, so a full server drops
- * entries to make room, and each marker that it drops takes more entries with it. Under `noeviction` the writes fail instead.
+ * Stops a migration before it causes evictions. Converted entries are larger and each tag gets a marker, so a full
+ * server evicts keys to make room, and each evicted marker invalidates more entries. Under `noeviction`, the writes
+ * fail instead.
  */
 import { CacheConfigError } from '@mtaio/exceptions'
 import type { Replica } from '../per-server/replica.js'
 import type { MigrationRun } from './run.js'
 
 const MIB = 1024 * 1024
-/** The free memory that a page of entries needs, with the buffers of its commands: a share of `maxmemory`, within these limits. */
+/** The free memory needed for a page of entries and its command buffers, as a bounded fraction of `maxmemory`. */
 const HEADROOM = { share: 0.05, min: 2 * MIB, max: 64 * MIB }
 
 export class MemoryWatch {
@@ -16,7 +17,11 @@ export class MemoryWatch {
 
   constructor(private readonly run: MigrationRun) {}
 
-  /** Passes if the server does not answer INFO. @throws CacheConfigError if the server is about to evict, or has begun to */
+  /**
+   * Checks the server's memory, unless INFO is unavailable.
+   *
+   * @throws CacheConfigError if the server is about to evict keys or has started to.
+   */
   async check(replica: Replica): Promise<void> {
     const infos = await this.run.askMasters(replica, ['INFO'])
     if (infos === undefined) return

@@ -1,6 +1,7 @@
 /**
- * The state of a key space as this client knows it, and how clients agree on it. Each change has a higher generation than the last, and
- * the highest generation on any server wins. No server is in charge, so any client can change the state while others are down.
+ * Tracks this client's view of a key space's state. Clients agree by giving each change a higher generation than the
+ * last and adopting the highest generation on any server. There's no leader, so any client can change the state even
+ * while some servers are down.
  */
 import { LONG_AGO } from '@mtaio/core/engine'
 import type { CacheError } from '@mtaio/exceptions'
@@ -17,10 +18,10 @@ export interface StateEvents {
 const UNDECIDED = -1
 
 export class AgreedState {
-  /** `'current'` while it is undecided. */
+  /** Defaults to `'current'` until the state is known. */
   state: FormatState = 'current'
   generation = UNDECIDED
-  /** ms on the machine's monotonic clock. */
+  /** In milliseconds on the monotonic clock. */
   #changedAt = LONG_AGO
 
   constructor(
@@ -28,7 +29,7 @@ export class AgreedState {
     private readonly events: StateEvents,
   ) {}
 
-  /** False until a server has shown the state, or all servers were surveyed. */
+  /** False until the state has been read from a server, or all servers have been surveyed. */
   get isDecided(): boolean {
     return this.generation !== UNDECIDED
   }
@@ -44,9 +45,9 @@ export class AgreedState {
     return this.#changedAt !== LONG_AGO && time.now() - at > time.clock.now() - this.#changedAt
   }
 
-  /** Takes over a state unless this client knows a later one. */
+  /** Adopts a state unless this client knows a later one. */
   adopt({ state, generation }: VersionedState): void {
-    // Of two changes with the same generation, the change to `'mixed'` wins.
+    // If two changes have the same generation, the change to `'mixed'` wins.
     if (generation < this.generation || (generation === this.generation && state !== 'mixed')) return
     if (!this.isDecided) this.events.onDecided(state)
     if (state !== this.state) this.#changedAt = this.replicas.time.clock.now()
@@ -55,19 +56,22 @@ export class AgreedState {
     this.events.onAdopted()
   }
 
-  /** Changes the state for this client. The generation follows the time, so it wins even if the servers have lost the last one. */
+  /**
+   * Changes the state for this client. The generation is based on the time, so it wins even if the servers have lost
+   * the previous one.
+   */
   advanceTo(state: FormatState): void {
     this.adopt({ state, generation: Math.max(this.generation + 1, Math.floor(this.replicas.time.now())) })
   }
 
-  /** Changes the state for all clients. Resolves with the error of a server that has not stored it. */
+  /** Changes the state for all clients. Resolves with an error if any server fails to store it. */
   async change(state: FormatState): Promise<CacheError | undefined> {
     this.advanceTo(state)
     const errors = await Promise.all(this.replicas.all.map((replica) => this.writeTo(replica, true)))
     return errors.find((error) => error !== undefined)
   }
 
-  /** True if a server with this stored state should get ours. */
+  /** True if this client's state should replace the stored one. */
   isAheadOf(stored: VersionedState | undefined): boolean {
     return this.isDecided && (stored?.state !== this.state || stored.generation < this.generation)
   }

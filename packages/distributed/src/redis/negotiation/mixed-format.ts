@@ -1,6 +1,6 @@
 /**
- * A key space that may hold records or timestamps of an old format. Each read also fetches the timestamps, which rule over the records
- * of all formats.
+ * The format for a key space that may hold old records or timestamps. Every read also fetches the timestamps, which
+ * apply to records in all formats.
  */
 
 import { type Encryption, SOURCE_BYTES } from '../../codec/encryption.js'
@@ -58,13 +58,13 @@ export interface MixedFormatDependencies {
 }
 
 /**
- * - `'mixed'` writes format 1, as its clients cannot read another one.
+ * - `'mixed'` writes format 1, because old clients can't read format 2.
  * - `'migrating'` writes format 2.
- * - `'doubted'` does so too, and takes old records for absent: the key space is not known to be mixed yet.
+ * - `'doubted'` writes format 2 and treats old records as absent, because the key space isn't yet known to be mixed.
  */
 export type Mode = 'mixed' | 'migrating' | 'doubted'
 
-/** The markers of a write of format 2, and the timestamps that it has to be newer than. */
+/** A format 2 write's markers, and the timestamps that it must be newer than. */
 interface BothMarkers extends MarkerGroup {
   readonly timestamps?: MarkerGroup
 }
@@ -76,10 +76,10 @@ export class MixedFormat implements RecordFormat {
   readonly #writer: Format2
   readonly #owner: number
   readonly #withTimestamps = new WeakMap<readonly string[], readonly string[]>()
-  /** Records that the registers of format 0 do not concern. */
+  /** Records that format 0 registers don't apply to. */
   readonly #surelyFormat1 = new WeakSet<StoredRecord>()
 
-  /** @param writer - sends the writes of format 2 */
+  /** @param writer - Sends format 2 writes. */
   constructor(
     private readonly deps: MixedFormatDependencies,
     private readonly mode: Mode,
@@ -122,7 +122,7 @@ export class MixedFormat implements RecordFormat {
     const timestamp = decodeTimestamp(key, bytes)
     if (timestamp === undefined) return null
     if (originOf(timestamp.version) !== Origin.floor) return markerOf(timestamp)
-    // The floor does not concern format 2, whose markers have seen all invalidations.
+    // The floor doesn't apply to format 2, whose markers reflect every invalidation.
     const { history } = this.deps
     history.floor = newest(history.floor, timestamp.version)!
     return null
@@ -136,8 +136,8 @@ export class MixedFormat implements RecordFormat {
   }
 
   /**
-   * Returns an old record as reads judge it. A record that cannot be trusted counts as expired: it is a miss, and only
-   * a write replaces it.
+   * Converts an old record to the form that reads evaluate. An untrusted record is treated as expired, so it's a miss
+   * until a write replaces it.
    */
   recordOf(old: OldRecord, bytes: Uint8Array, key: string): StoredRecord {
     const { wire, obstacle } = old
@@ -199,10 +199,10 @@ export class MixedFormat implements RecordFormat {
     const { oldServers } = this.deps
     if (writes[0]!.envelope[0] === FORMAT_1) return applyFormat1(node, writes, options, oldServers)
     if (this.mode === 'mixed' && oldServers.has(node)) {
-      // Such a server has no markers, and no record of format 2 that they could rule over.
+      // An old server has neither markers nor format 2 records for them to invalidate.
       return { outcomes: writes.map(({ action }) => (action >= Opcode.claim ? DONE : { kind: 'format-changed' })) }
     }
-    // The script of format 2 knows no timestamps.
+    // The format 2 script doesn't check timestamps.
     const run = (some: readonly Write[]): Promise<Applied> => this.#writer.apply(node, some, options)
     return withTimestamps(node, writes, options, run, timestampsOfFormat2)
   }
@@ -226,8 +226,8 @@ export class MixedFormat implements RecordFormat {
   }
 
   /**
-   * The script of format 2 would add to a counter that only a timestamp has cleared. This makes the caller replace such
-   * a counter instead.
+   * Makes the caller replace a counter that was cleared only by a timestamp, because the format 2 script would add to
+   * its old value.
    */
   async #refusalOf(node: RemoteServer, request: IncrementRequest, deadline: number): Promise<Incremented | undefined> {
     const [cleared, header] = await Promise.all([
@@ -270,8 +270,8 @@ function bucketsOf(space: KeySpace, tags: readonly string[]): string[] {
 }
 
 /**
- * Returns a seal that fails to open, as the payload has. Only a caller who gets the entry sees the error: an
- * invalidated entry is a plain miss.
+ * Returns a seal that fails to decrypt, just as the payload did. This defers the error until a caller receives the
+ * entry, so an invalidated entry is an ordinary miss.
  */
 function brokenSealOf(payload: Uint8Array): Uint8Array {
   const seal = new Uint8Array(SEAL_BYTES)

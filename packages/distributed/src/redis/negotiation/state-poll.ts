@@ -1,4 +1,4 @@
-/** Keeps this client's knowledge of the state recent enough. Calls trigger the poll instead of a timer, so an idle client sends nothing. */
+/** Keeps this client's view of the state up to date. Calls trigger the poll, so an idle client sends nothing. */
 import { LONG_AGO } from '@mtaio/core/engine'
 import { MAX_CURRENT_AGE, MAX_STATE_AGE, STATE_TIMEOUT } from '../format/state-limits.js'
 import { oldLayoutOf } from '../legacy/old-layout.js'
@@ -10,7 +10,7 @@ export class StatePoll {
   /** When the last finished poll began, by `ClusterClock.elapsed`. */
   #readAt = LONG_AGO
   #running: Promise<void> | undefined
-  /** What calls wait for while the state is too old. One promise for all of them keeps them in their order. */
+  /** Calls wait on this promise while the state is too old. Sharing one promise preserves their order. */
   #waiting: Promise<void> | undefined
 
   constructor(
@@ -20,9 +20,9 @@ export class StatePoll {
   ) {}
 
   /**
-   * Polls if that is due. Returns a promise if the state is too old for a call to go on.
+   * Starts a poll if one is due. Returns a promise if the state is too old for a call to proceed.
    *
-   * @param isSettled - true if the key space is current, and nothing casts doubt on that
+   * @param isSettled - True if the key space is current and there's no evidence to the contrary.
    */
   refresh(deadline: number, isSettled: boolean): Promise<void> | undefined {
     const { replicas } = this
@@ -39,13 +39,13 @@ export class StatePoll {
     return this.#waiting
   }
 
-  /** Does not wait long for a server that hangs, and never rejects. */
+  /** Polls immediately. Waits only briefly for an unresponsive server, and never rejects. */
   refreshNow(deadline: number): Promise<void> {
     const { replicas } = this
     return replicas.timers.until(Math.min(deadline, replicas.deps.clock.now() + STATE_TIMEOUT), this.#poll(), undefined)
   }
 
-  /** For the first read after a pause, whose call has started a poll. Returns a promise if the read has to wait for that poll. */
+  /** Returns a promise if the first read after an idle period must wait for the poll that its call started. */
   beforeJudging(deadline: number): Promise<void> | undefined {
     if (this.#running === undefined || this.#age <= oldLayoutOf(this.replicas.layout).maxAgeForReads) return undefined
     return this.refreshNow(deadline).then(() => this.#excuseNextCalls())
@@ -66,7 +66,7 @@ export class StatePoll {
     return this.replicas.time.elapsed() - this.#readAt
   }
 
-  /** If a server hangs, the calls that follow do not all wait for it again. */
+  /** Keeps subsequent calls from waiting for an unresponsive server again. */
   #excuseNextCalls(): void {
     this.noteRead(this.replicas.time.elapsed() - MAX_STATE_AGE / 2)
   }
