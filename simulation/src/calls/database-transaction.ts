@@ -5,7 +5,7 @@
 import { aroundTransaction } from '@mtaio/core'
 import { CacheLoadError, CacheSerializationError } from '@mtaio/exceptions'
 import { type Call, isAmongOriginals } from '../recording/call.js'
-import { CallerLeft, RecordedClient, WALK_BUDGETS } from '../recording/recorded-client.js'
+import { CallerLeft, RecordedClient, SCAN_BUDGETS } from '../recording/recorded-client.js'
 import type { CallStart } from '../recording/recorder.js'
 import { LOADING_OPERATIONS } from './loading-operations.js'
 import { type Operation, PLAIN_OPERATIONS } from './plain-operations.js'
@@ -25,7 +25,7 @@ const LOADS: Record<string, Operation> = { getOrSet, getOrSetMany, withCache }
 export const INNER_OPERATIONS = [...Object.keys({ ...CHANGES, ...LOADS }), 'set', 'set', 'set', 'cachePut']
 
 /** What holds for the changes at the end. An error event does not name its call, so their failures need no cause. */
-const AT_END = { isOrdered: false, budgets: WALK_BUDGETS, patience: 0 }
+const AT_END = { isOrdered: false, budgets: SCAN_BUDGETS, patience: 0 }
 
 /** Makes changes without recording them, and collects what they are to do at the end. */
 class DeferringClient extends RecordedClient {

@@ -6,7 +6,7 @@ import { cacheEvict, cachePut, withCache } from '@mtaio/decorators'
 import { scopes } from '../../../packages/core/src/async/scope.js'
 import type { Call } from '../recording/call.js'
 import { isAmongOriginals } from '../recording/call.js'
-import { CallerLeft, invalidationsOf, WALK_BUDGETS, writeOf } from '../recording/recorded-client.js'
+import { CallerLeft, invalidationsOf, SCAN_BUDGETS, writeOf } from '../recording/recorded-client.js'
 import {
   type LoadScript,
   RecordedLoad,
@@ -176,7 +176,7 @@ function evict(actor: Actor, step: Step): Promise<void> {
   )
   const remove = cacheEvict(client.cache, options)(async (_id: string) => undefined)
   return client.record(
-    starts.map((start) => ({ ...start, isOrdered: false, budgets: WALK_BUDGETS })),
+    starts.map((start) => ({ ...start, isOrdered: false, budgets: SCAN_BUDGETS })),
     () => remove(idOf(step)),
   )
 }

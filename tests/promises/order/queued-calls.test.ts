@@ -5,7 +5,7 @@ import { numbered } from '#kit/clients/cache-files.js'
 import { openCache } from '#kit/clients/open-cache.js'
 import { FaultProxy } from '#kit/faults/fault-proxy.js'
 import { startNodes } from '#kit/servers/started-nodes.js'
-import { WINDOW_SIZE } from '../../../packages/distributed/src/shared-cache/batch.js'
+import { CHUNK_SIZE } from '../../../packages/distributed/src/shared-cache/batch.js'
 
 /** Returns a connected client with some latency, and another client of the same server. */
 async function connect(options: Omit<DistributedCacheOptions, 'nodes'> = {}) {
@@ -40,7 +40,7 @@ it('an unawaited clear removes earlier writes to a nested namespace, and keeps l
 it("the near cache doesn't serve the old value of a key that a large setMany hasn't sent yet", async () => {
   const { cache } = await connect({ nearCache: { maxSize: 10, ttl: '1m' } })
   // A batch prepares two windows of keys at once, so the last key is left for later.
-  const keys = [...numbered('key ', 2 * WINDOW_SIZE), 'last']
+  const keys = [...numbered('key ', 2 * CHUNK_SIZE), 'last']
   await cache.set('last', 'old')
   const nearHits = () => cache.get('last').then(() => cache.getStats().near?.hits)
   await expect.poll(nearHits, { timeout: 20_000 }).toBeGreaterThan(0)

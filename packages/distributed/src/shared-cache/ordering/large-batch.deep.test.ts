@@ -3,10 +3,10 @@
 import { TTLCache } from '@mtaio/core'
 import { expect, it } from 'vitest'
 import { openGatedCache, randomBelow, turnsOfTheLoop } from '#kit/faults/gated-store.js'
-import { WINDOW_SIZE } from '../batch.js'
+import { CHUNK_SIZE } from '../batch.js'
 import { stateOf } from '../internals.js'
 
-const FILLERS = Array.from({ length: 2 * WINDOW_SIZE + 50 }, (_, i) => `filler${i}`)
+const FILLERS = Array.from({ length: 2 * CHUNK_SIZE + 50 }, (_, i) => `filler${i}`)
 const KEYS = ['a1', 'a2', 'b1', 'b2']
 
 it.each([1, 2, 3])(
