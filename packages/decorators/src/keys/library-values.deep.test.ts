@@ -78,9 +78,16 @@ it('keeps the format 1 keys for Decimal128 and Sequelize fn() arguments', () => 
   expect(keyOf(fn('a', col('b')))).toBe('n:({}Fn{"args":[Col{"col":"b"}],"fn":"a"})')
 })
 
+class TenantId extends ObjectId {
+  readonly #tenant = 'acme'
+  get tenant() {
+    return this.#tenant
+  }
+}
+
 it.each<[string, unknown]>([
   ['Raw with a function', Raw((column) => `${column} > 1`)],
-  ['a subclass, which may hold more', new (class TenantId extends ObjectId {})()],
+  ['a subclass with private state', new TenantId()],
   ['an operator that is a symbol of one process', { [Symbol('gt')]: 1 }],
 ])("rejects an argument that can't form a key: %s", async (_name, value) => {
   await expect(echo()({ where: value })).rejects.toThrow(CacheKeyError)
