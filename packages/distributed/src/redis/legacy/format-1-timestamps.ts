@@ -6,7 +6,7 @@
  *     mtaio//loads       loads that began before this time aren't stored (`deleteByPrefix`)
  *     mtaio//tag/3f2a    when this bucket's tags were invalidated; all tags share 65,536 buckets
  *     mtaio//latest      the newest of these timestamps across all namespaces
- *     mtaio//nodes       the servers that format 1 clients use; expires 150 seconds after their last call
+ *     mtaio//nodes       the servers that format 1 clients use; expires 150 seconds after its last renewal
  *
  * A missing timestamp means "never invalidated," so evicting one restores invalidated entries.
  */
