@@ -20,7 +20,7 @@ const FULL = [30_000, 300_000]
 const QUICK = [3000]
 const NAMES = Object.keys(SCENARIOS) as ScenarioName[]
 
-const options = benchmarkCommand('recovery', 'Measures a refill, a repair() and an overflow under traffic.')
+const options = benchmarkCommand('recovery', 'Measures a resync, a repair() and an overflow under traffic.')
   .option('--quick', `${QUICK} entries`)
   .option('--entries <a,b>', `how many (default: ${FULL})`, positiveIntegers)
   .option('--scenarios <a,b>', `some of ${NAMES.join(', ')}`, someOf(NAMES))

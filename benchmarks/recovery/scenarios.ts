@@ -26,7 +26,7 @@ const CUT = { what: 'cut' } as const
 
 export const SCENARIOS = {
   refill: {
-    title: 'refill',
+    title: 'resync',
     servers: 2,
     isFlooded: false,
     async harm({ servers, proxy, worker }) {
