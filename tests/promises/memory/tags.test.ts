@@ -30,7 +30,9 @@ describe('memoryLimit', () => {
         for (let n = 0; cache.getStats().evictions < 100; n++) cache.sync.set('k' + n, { n }, { tags: tagsOf(n) })
         console.log((used() - before) / 2 ** 21)
       }`
-    const ratios = (await runWithCore(program, '--expose-gc')).stdout.trim().split('\n').map(Number)
+    // Background compilation makes the heap size vary by hundreds of kilobytes between runs.
+    const { stdout } = await runWithCore(program, '--expose-gc', '--no-concurrent-recompilation')
+    const ratios = stdout.trim().split('\n').map(Number)
     expect(ratios).toHaveLength(3)
     for (const ratio of ratios) expect(ratio).toSatisfy((share: number) => share > 0.6 && share < 1.6)
   })
