@@ -38,6 +38,8 @@ function handleOf(actor: Actor, { namespace, view, leavesAfter = 1 }: Step): Rec
     const handle = actor.client.cache.namespace(namespace, {
       ...optionsOf(namespace),
       schema: view === 'schema' ? SCHEMA : ASYNC_SCHEMA,
+      // Like the cache's default, this outlasts the history.
+      defaultTtl: '2d',
     })
     // A write takes its place among the other calls only when its schema has answered.
     return client.through(handle, { isOrdered: view === 'schema' })
