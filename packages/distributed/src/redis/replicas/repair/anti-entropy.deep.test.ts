@@ -37,6 +37,16 @@ async function fill(cache: Cache, names: readonly string[]): Promise<Cache> {
   return cache
 }
 
+/** Fills the servers through a separate client, so that any reads that follow its writes aren't counted. */
+async function openFilled(servers: readonly Server[], count: number, replicationFactor?: number): Promise<Cache> {
+  const writer = await fill(open(servers, replicationFactor), namesOf(count))
+  await writer.close()
+  const cache = open(servers, replicationFactor)
+  await Promise.all(replicasOf(cache).all.map((server) => server.restartCheck.run()))
+  await cache.get('absent')
+  return cache
+}
+
 /** Resyncs the last server, as after a restart. */
 async function resync(cache: Cache): Promise<void> {
   const replicas = replicasOf(cache)
@@ -75,7 +85,7 @@ describe.runIf(requireRedis())('a resync', () => {
   it.each([2, 3])('reads each lost entry only once with two replicas on %i servers', async (count) => {
     const servers = await startRedis(count)
     const target = servers.at(-1)!
-    const cache = await fill(open(servers, 2), namesOf(1000))
+    const cache = await openFilled(servers, 1000, 2)
     const lost = (await entriesOn(target)).sort()
     await command(target, 'DEL', ...lost)
     const reads = recordReads(cache)
@@ -88,7 +98,7 @@ describe.runIf(requireRedis())('a resync', () => {
   it('reads each value only once per source with three replicas', async () => {
     const servers = await startRedis(3)
     const target = servers.at(-1)!
-    const cache = await fill(open(servers), namesOf(100))
+    const cache = await openFilled(servers, 100)
     await command(target, 'DEL', ...(await entriesOn(target)))
     const reads = recordReads(cache)
     await resync(cache)
@@ -98,7 +108,7 @@ describe.runIf(requireRedis())('a resync', () => {
 
   it('reads only the missing values after the first page if the server has lost few entries', async () => {
     const [source, target] = await startRedis(2)
-    const cache = await fill(open([source!, target!]), namesOf(1000))
+    const cache = await openFilled([source!, target!], 1000)
     await command(target!, 'DEL', ...namesOf(20).map((name) => `mtaio:${name}`))
     const reads = recordReads(cache)
     await resync(cache)
