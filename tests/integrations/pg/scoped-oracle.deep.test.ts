@@ -246,12 +246,12 @@ function timeCursorWrites(cache: Cache, history: History): void {
   const namespace = cache.namespace.bind(cache)
   cache.namespace = (name: string) => {
     const cursors: any = namespace(name)
-    const [set, sight] = [cursors.set.bind(cursors), cursors[READ_RENEWABLE].bind(cursors)]
+    const [set, readRenewable] = [cursors.set.bind(cursors), cursors[READ_RENEWABLE].bind(cursors)]
     cursors.set = (...args: unknown[]) => history.writeCursor(() => set(...args))
     cursors[READ_RENEWABLE] = async (...args: unknown[]) => {
-      const sighting = await sight(...args)
-      const touch = sighting?.touch.bind(sighting)
-      return sighting && Object.assign(sighting, { touch: (ttl: number) => history.writeCursor(() => touch(ttl)) })
+      const read = await readRenewable(...args)
+      const touch = read?.touch.bind(read)
+      return read && Object.assign(read, { touch: (ttl: number) => history.writeCursor(() => touch(ttl)) })
     }
     return cursors
   }

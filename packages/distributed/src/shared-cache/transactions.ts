@@ -81,16 +81,16 @@ export function storeBackend<T>(scope: TransactionScope<T>): TransactionBackend<
 async function commit<T>({ entries, loads }: NamespaceState<T>, changes: Changes<T>, call: StoreCall): Promise<void> {
   // Stops in-flight loads of the written keys from caching their results. This waits for the commit's outcome, because
   // those results are still valid if the commit had no effect, as after a conflict.
-  const breakLoads = (): void => {
+  const invalidateInFlightLoads = (): void => {
     for (const [key, { kind }] of changes.writes) if (kind !== 'touch') loads.fences.breakKey(key)
   }
   try {
     await submit(entries, changes, call)
   } catch (error) {
-    if (outdatesOldValue('commit', call, error)) breakLoads()
+    if (outdatesOldValue('commit', call, error)) invalidateInFlightLoads()
     throw error
   }
-  breakLoads()
+  invalidateInFlightLoads()
 }
 
 /** Queues a commit behind this client's earlier operations on the same keys. */

@@ -112,15 +112,15 @@ function judgeSpace(path: string): CheckResult[] {
   const free = bavail * bsize
   const usage = `the file takes ${formatByteSize(size + log)}, and its disk has ${formatByteSize(free)} free`
   const fix = 'free some space, or set maxBytes below what the disk has'
-  const verdicts: CheckResult[] = []
-  if (free === 0) verdicts.push(problem(`${usage}: the cache has to evict to write at all`, fix))
-  else if (size + free >= DEFAULT_MAX_BYTES) verdicts.push(ok(usage))
-  else verdicts.push(warning(`${usage}: with the default maxBytes of 1 GB, the cache takes nearly all of it`, fix))
+  const results: CheckResult[] = []
+  if (free === 0) results.push(problem(`${usage}: the cache has to evict to write at all`, fix))
+  else if (size + free >= DEFAULT_MAX_BYTES) results.push(ok(usage))
+  else results.push(warning(`${usage}: with the default maxBytes of 1 GB, the cache takes nearly all of it`, fix))
   if (log > LARGE_LOG) {
     const message = `the write-ahead log has grown to ${formatByteSize(log)}, and cannot shrink while a process is reading`
-    verdicts.push(warning(message, 'end long transactions on the file, such as a backup'))
+    results.push(warning(message, 'end long transactions on the file, such as a backup'))
   }
-  return verdicts
+  return results
 }
 
 function judgeClock(database: Database): CheckResult {
@@ -131,10 +131,10 @@ function judgeClock(database: Database): CheckResult {
 }
 
 function judgePages(database: Database): CheckResult {
-  const [verdict] = database.sql('PRAGMA quick_check(1)').get<[string]>()!
-  if (verdict === 'ok') return ok(`schema ${SCHEMA_VERSION}, and all pages are intact`)
+  const [result] = database.sql('PRAGMA quick_check(1)').get<[string]>()!
+  if (result === 'ok') return ok(`schema ${SCHEMA_VERSION}, and all pages are intact`)
   return problem(
-    `the file is damaged (${verdict})`,
+    `the file is damaged (${result})`,
     'call clear(), or delete it with its -wal and -shm files, and check the disk',
   )
 }

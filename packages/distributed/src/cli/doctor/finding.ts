@@ -47,8 +47,8 @@ export function isUnhealthy({ level }: Finding, isStrict: boolean): boolean {
 }
 
 /** Converts check results into findings that apply to the whole cache rather than to specific servers. */
-export function findingsOf(check: string, verdicts: readonly CheckResult[]): Finding[] {
-  return verdicts.map((verdict) => ({ check, ...verdict, servers: [] }))
+export function findingsOf(check: string, results: readonly CheckResult[]): Finding[] {
+  return results.map((result) => ({ check, ...result, servers: [] }))
 }
 
 /** Runs a check on each server, and merges identical results into a single finding. */
@@ -59,9 +59,9 @@ export function findingsOn<Server extends { readonly address: string }>(
 ): Finding[] {
   const findings = new Map<string, Finding>()
   for (const server of servers) {
-    for (const verdict of [judge(server)].flat()) {
-      const id = JSON.stringify(verdict)
-      findings.set(id, { check, ...verdict, servers: [...(findings.get(id)?.servers ?? []), server.address] })
+    for (const result of [judge(server)].flat()) {
+      const id = JSON.stringify(result)
+      findings.set(id, { check, ...result, servers: [...(findings.get(id)?.servers ?? []), server.address] })
     }
   }
   return [...findings.values()]

@@ -79,8 +79,8 @@ export function judgePermissions(
   root: string,
   user: string,
 ): CheckResult[] {
-  const verdicts: CheckResult[] = []
-  if (!hasKeys) verdicts.push(problem(`the user may not use all keys of '${root}'`, `ACL SETUSER ${user} ~${root}*`))
+  const results: CheckResult[] = []
+  if (!hasKeys) results.push(problem(`the user may not use all keys of '${root}'`, `ACL SETUSER ${user} ~${root}*`))
   const groups = [
     [NEEDED, problem, 'the cache needs commands that are refused'],
     [NEEDED_FOR_RESHARDING, warning, 'while slots move, the cache needs commands that are refused'],
@@ -90,7 +90,7 @@ export function judgePermissions(
       'optional commands are refused, which make touch and large values faster, or tell about the server',
     ],
   ] as const
-  for (const [names, verdictOf, text] of groups) {
+  for (const [names, resultOf, text] of groups) {
     const missing = names.filter((name) => forbidden.includes(name))
     if (missing.length === 0) continue
     const denied = missing.filter((name) => !unknown.includes(name))
@@ -99,7 +99,7 @@ export function judgePermissions(
       denied.length < missing.length && 'remove rename-command for them from the configuration of the server',
     ]
     const list = missing.join(', ').toUpperCase()
-    verdicts.push(verdictOf(`${text}: ${list}`, fixes.filter(Boolean).join('; ')))
+    results.push(resultOf(`${text}: ${list}`, fixes.filter(Boolean).join('; ')))
   }
-  return verdicts.length > 0 ? verdicts : [ok('all commands and keys of the cache are allowed')]
+  return results.length > 0 ? results : [ok('all commands and keys of the cache are allowed')]
 }

@@ -48,30 +48,30 @@ function fixOf({ code }: CacheError): string {
 
 function judgeGroup({ kind, servers }: NodeFacts): CheckResult[] {
   const having = (role: ServerFacts['role']): ServerFacts[] => servers.filter((server) => server.role === role)
-  const verdicts: CheckResult[] = []
+  const results: CheckResult[] = []
   const served = having('master').flatMap(({ slots }) => slots.map(([first, last]) => last - first + 1))
   const unserved = SLOT_COUNT - served.reduce((sum, count) => sum + count, 0)
   if (kind === 'cluster' && unserved > 0) {
-    verdicts.push(problem(`${formatCount(unserved, 'slot has', 'slots have')} no master`, 'redis-cli --cluster fix'))
+    results.push(problem(`${formatCount(unserved, 'slot has', 'slots have')} no master`, 'redis-cli --cluster fix'))
   }
   const hasReplica = ({ slots }: ServerFacts): boolean =>
     having('replica').some((replica) => replica.slots[0]?.[0] === slots[0]?.[0])
   const alone = kind === 'cluster' || kind === 'sentinel' ? having('master').filter((each) => !hasReplica(each)) : []
   if (alone.length > 0) {
     const message = `no replica can take over from ${alone.map(({ address }) => address).join(', ')}`
-    verdicts.push(note(message, 'add replicas, unless the application can do without these keys for a while'))
+    results.push(note(message, 'add replicas, unless the application can do without these keys for a while'))
   }
   if (kind === 'sentinel' && having('sentinel').length < ENOUGH_SENTINELS) {
-    verdicts.push(warning('there is no failover while one Sentinel is down', 'run three Sentinels on three machines'))
+    results.push(warning('there is no failover while one Sentinel is down', 'run three Sentinels on three machines'))
   }
-  return verdicts
+  return results
 }
 
 function judgeServer(server: ServerFacts, all: readonly ServerFacts[]): CheckResult | CheckResult[] {
   const { role, error, info, rights } = server
   if (error !== undefined) {
-    const verdictOf = role === 'master' ? problem : warning
-    return verdictOf(`this ${role} does not answer: ${describeError(error)}`, fixOf(error))
+    const resultOf = role === 'master' ? problem : warning
+    return resultOf(`this ${role} does not answer: ${describeError(error)}`, fixOf(error))
   }
   if (role === 'master' && (info?.isReplica || rights?.writeError?.code === 'READONLY')) {
     return problem(

@@ -51,8 +51,8 @@ export class Fills<T> {
       const stored = client.track(this.#store(key, value, encoded, storing, found))
       // Callers that joined this load must not get its value if another client invalidated one of its tags in the
       // meantime. Only the store's reply to the write reveals that, so wait for it.
-      const needsVerdict = found.mayHaveJoiners === true && (storing.tags?.length ?? 0) > 0
-      const waits = client.options.waitsForWrite || needsVerdict || found.releaseLease !== undefined
+      const needsWriteResult = found.mayHaveJoiners === true && (storing.tags?.length ?? 0) > 0
+      const waits = client.options.waitsForWrite || needsWriteResult || found.releaseLease !== undefined
       // Don't wait for the write while the store is unreachable. With `force: true`, always wait, because the caller
       // expects the previous value to be gone when the call returns.
       if (force || (waits && this.#isStoreReachable)) await stored
