@@ -40,7 +40,7 @@ const run = promisify(execFile)
  */
 export async function oldBuild(version: ReleaseVersion): Promise<OldBuild> {
   const commit = COMMITS[version]
-  // A change to this file makes new builds.
+  // The folder name includes this file's hash, so editing this file triggers a rebuild.
   const recipe = createHash('sha256').update(await readFile(join(root, 'tests/releases/old-build.ts')))
   const folder = join(cache, `${commit}-${recipe.digest('hex').slice(0, 8)}`)
   if (!existsSync(folder)) await buildRelease(commit, folder)
@@ -121,7 +121,7 @@ async function bundlePackages(folder: string): Promise<void> {
     alias[specifier] = specifier.startsWith('#') ? source.replace(/[^/]+$/, 'node.ts') : source
     if (!specifier.startsWith('#')) entryPoints[fileNameOf(specifier)] = source
   }
-  // The node of 0.1 starts this file by name.
+  // Release 0.1's embedded server starts this file by name.
   const worker = 'packages/distributed/src/node/sockets/worker-process.ts'
   if (existsSync(join(folder, worker))) entryPoints['socket-worker'] = worker
 

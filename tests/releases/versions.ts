@@ -1,4 +1,4 @@
-/** The commit of each release, by which it is checked out. Everything else names versions. */
+/** The commit to check out for each release. All other code refers to releases by version. */
 export const COMMITS = {
   '0.1': '391b045',
   '0.2': '655075d',

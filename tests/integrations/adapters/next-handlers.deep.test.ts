@@ -19,7 +19,8 @@ async function loseBookkeeping(cache: Cache, names = ['next-tags', 'next-log', '
 it.each(Object.entries({ LRU, FIFO, LFU, sieve, s3Fifo, wTinyLfu, adaptive }))(
   'a revalidated page never becomes a hit again in a full cache with the %s eviction policy',
   async (_name, evictionPolicy: any) => {
-    // Enough new entries to evict the records of the revalidations, which are not read until the end; then the pages, too.
+    // The smaller counts evict the revalidation records, which aren't read until the end. The larger ones also evict
+    // the pages.
     for (const fillers of [10, 25, 50, 150]) {
       const request = serverOver(new TTLCache({ maxSize: 50, evictionPolicy }))
       const names = many(24, 'p')

@@ -24,7 +24,8 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 
 type Calls = Record<string, (store: any) => unknown>
 
-// Node 20 gets older majors of these libraries than Node 24. Core's own tests have the ones that the root lacks.
+// Node.js 20 needs older major versions of these libraries than Node.js 24. The versions that the root package lacks
+// come from core's test dependencies.
 const requireOfCore = createRequire(new URL('../../../packages/core/package.json', import.meta.url))
 const KEYVS: Record<string, typeof Keyv> = { 5: Keyv, 6: requireOfCore('keyv6').Keyv }
 const UNDICIS: Record<string, typeof undici8> = { 7: requireOfCore('undici'), 8: undici8 }

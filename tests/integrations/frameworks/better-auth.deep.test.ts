@@ -131,7 +131,7 @@ describe.runIf(requireRedis())('a Better Auth sign-out', () => {
       onTestFinished(() => cache.close())
       return cache
     })
-    // Another process signs the users up, and sees what is left of their sessions.
+    // Another process signs the users up, and later checks which of their sessions are still valid.
     const other = openApp(openCache([server], { operationTimeout: 20 }))
     const cookies = [await other.sign('up', 'ada'), await other.sign('up', 'bystander')]
     return {

@@ -272,7 +272,7 @@ describe.runIf(KINDS.includes('Redis'))('Next.js servers that share one Redis', 
   describe('when one server renders while another revalidates', () => {
     let distant: string
     beforeAll(async () => {
-      // Each step of this server's revalidations leaves the other server time for a render.
+      // The proxy delays each step of this server's revalidations, which gives the other server time to render.
       const proxy = await FaultProxy.open(redis!.port)
       proxy.delay = 10
       distant = await start('Redis', folder, `127.0.0.1:${proxy.port}`)
@@ -293,7 +293,8 @@ describe.runIf(KINDS.includes('Redis'))('Next.js servers that share one Redis', 
         version = 'new'
         await read(distant, by === 'tag' ? `/revalidate?tag=${round}&profile=max` : `/revalidate?path=${pathOf(0)}`)
         const visit = async () => {
-          // With 'max' a page that exists is not rendered before the revalidation has arrived, but a new one is.
+          // With 'max', an existing page isn't rendered again until the revalidation arrives, so also request a new
+          // page.
           if (by === 'tag') paths.push(pathOf(paths.length))
           return (await Promise.all([read(last, pathOf(0)), read(last, paths.at(-1)!)]))[0]
         }
@@ -316,7 +317,7 @@ describe.runIf(KINDS.includes('Redis'))('Next.js servers that share one Redis', 
     expect(response.status, await response.text()).toBe(200)
     await expect.poll(outputs.get(server)!, PATIENCE).toContain('a revalidation has failed')
     redis!.proxy.end(cut)
-    // While a server cannot reach Redis, each render differs, too.
+    // Every render also differs while a server can't reach Redis, so wait for a cached page before comparing.
     const isRenewed = async () => (await settled(last, '/isr')) !== before
     await expect.poll(isRenewed, PATIENCE).toBe(true)
   })

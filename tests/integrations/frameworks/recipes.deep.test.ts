@@ -188,7 +188,7 @@ describe('GraphQL Yoga', () => {
     async function send(query: string, cookie?: string | null) {
       const headers = { 'content-type': 'application/json', ...(cookie && { cookie }) }
       const response = await yoga.fetch('/graphql', { method: 'POST', headers, body: JSON.stringify({ query }) })
-      // Yoga would leave a rejection among these unhandled.
+      // Yoga doesn't await these calls, so a rejection would go unhandled.
       await Promise.all(unawaited.flatMap(({ mock }) => mock.results.map(({ value }) => value)))
       return (await response.json()).data
     }
@@ -256,7 +256,7 @@ describe.each([
     await restored
     async function save(posts: unknown): Promise<void> {
       queryClient.setQueryData(['posts'], posts)
-      // Version 5.90 would leave a rejection among these unhandled.
+      // TanStack Query 5.90 would leave the rejection unhandled if one of these saves failed.
       await Promise.all(saves.mock.results.map(({ value }) => value))
     }
     return { save, posts: queryClient.getQueryData(['posts']), persister: options.persister }

@@ -3,8 +3,8 @@ import { type SpawnOptions, spawn } from 'node:child_process'
 import { once } from 'node:events'
 
 /**
- * Starts a command that prints an address when it is ready. `stop` ends what it has started, too. `terminate` sends
- * SIGTERM and returns the exit code.
+ * Starts a command that prints an address when it's ready. `stop` kills the command and its child processes.
+ * `terminate` sends SIGTERM and returns the exit code.
  */
 export function startServer(
   command: string,

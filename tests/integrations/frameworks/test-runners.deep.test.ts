@@ -53,7 +53,7 @@ it.each([
   expect(JSON.parse(await readFile(report, 'utf8')).numPassedTests).toBeGreaterThan(100)
 })
 
-// It runs by itself, because pg needs globals that Jest's jsdom lacks.
+// This suite runs separately, because pg needs globals that Jest's jsdom lacks.
 it.runIf(requirePostgres())('cachedDriver works under the fake timers of Jest', async () => {
   const variables = { POSTGRES_URL: (await startPostgres()).url() }
   const { isOk, output } = await run([...JEST, '--testMatch=**/cached-driver.cjs'], variables)

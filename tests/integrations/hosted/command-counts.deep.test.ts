@@ -47,7 +47,7 @@ describe.runIf(requireRedis())("a process's first cache operation", () => {
     await addForeignKeys(server, 1_000_000)
     const log = await logCommands(server)
     const runProcess = async () => {
-      // The clock stands still, so the process scans its 100,000 keys and nothing in the background.
+      // With a frozen clock, each process scans only its first 100,000 keys and doesn't continue in the background.
       const cache = openCache([log], { ...PATIENT, clock: new ManualClock() })
       await cache.get('key')
       await cache.close()
@@ -93,7 +93,7 @@ describe.runIf(requireRedis())('on a Redis that holds many keys of other applica
     log.commands.length = 0
     await expiring.clear()
     await immortal.clear()
-    // Sweeps run one after another, so the first one is over by then.
+    // Sweeps run one after another, so once this key is gone, the sweep of `expiring` has finished too.
     await vi.waitFor(async () => expect(await command(server, 'EXISTS', 'mtaio/immortal:key')).toBe(0), SOON)
     const scans = log.commands.filter(([name]) => name === 'SCAN')
     expect(scans.filter((scan) => scan[3]!.includes('expiring'))).toHaveLength(1)

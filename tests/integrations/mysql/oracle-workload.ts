@@ -1,4 +1,4 @@
-/** The oracle's tables, the queries that it caches, and the statements that it draws. */
+/** The oracle test's tables, cached queries, and randomly generated statements. */
 
 /** Returns an integer from 0 up to, but not including, `limit`. */
 export type Draw = (limit: number) => number
@@ -22,8 +22,8 @@ export const LONG_COUNTER = WRITERS.length
 const IDLE_COUNTER = LONG_COUNTER + 1
 
 /**
- * `teams` is not followed, but its changes cascade into `users`, and from there into `posts`. Nor is `carts`, whose deletions cascade
- * into `items`.
+ * `teams` isn't followed, but its changes cascade into `users`, and from there into `posts`. `carts` isn't followed
+ * either, and its deletions cascade into `items`.
  */
 export const TABLES: Record<string, string[]> = {
   users: ['id', 'team_id', 'name'],
@@ -79,7 +79,10 @@ export const QUERIES: Query[] = [
   ...queriesBy('counters', 'id', [...WRITERS, LONG_COUNTER]),
 ]
 
-/** Nobody changes their rows. One is in a table that all writers change, and one in a table that deletions cascade into. */
+/**
+ * Queries whose rows never change. One reads a table that all writers change, and another reads a table that deletions
+ * cascade into.
+ */
 export const BYSTANDERS: Query[] = [
   { table: 'plans' },
   ...queriesBy('plans', 'id', [0, 1]),
@@ -100,7 +103,10 @@ export function refill(draw: Draw): string {
     insert ignore into posts (id, body, author_id, editor_id) values ${posts}`
 }
 
-/** None of these invalidates a whole table, as those of `cascade` do. That would hide a wrong key in the same round. */
+/**
+ * Unlike the statements of `cascade`, these never invalidate a whole table, which would hide a wrong row key in the
+ * same round.
+ */
 export function rowChange(draw: Draw): string {
   const [user, post, cart] = [draw(USERS), draw(POSTS), draw(CARTS)]
   return pick(draw, [

@@ -37,7 +37,10 @@ const CYCLES = cases(2)
 const TIMEOUT_PER_CYCLE = 300_000
 /** Random statements may collide with each other or with a constraint. */
 const COLLISION = /^ER_(LOCK_DEADLOCK|DUP_ENTRY|NO_REFERENCED_ROW|FOREIGN_DUPLICATE_KEY)/
-/** The settings that keep a commit invisible for a while after it is logged. MariaDB waits for a replica that it does not have. */
+/**
+ * Settings that keep a commit invisible for a while after it's logged. MariaDB is made to wait for a replica that
+ * doesn't exist.
+ */
 const SLOW_COMMITS = {
   mysql: {
     on: 'set global binlog_group_commit_sync_delay = 250000',
@@ -76,7 +79,8 @@ class Trial {
     'a rotation': () => this.#besideWriters('flush binary logs'),
     'a long transaction': () => Promise.all([this.#besideWriters(), this.#beginOrEndLong()]),
     'slow commits': () => this.#commitSlowly(WRITERS.map(increment)),
-    // A second commit would hold the log's lock while it waits for the first, and keep the rotation out.
+    // Only one commit runs here. A second would hold the log's lock while waiting for the first, and block the
+    // rotation.
     'a rotation during a slow commit': () => this.#commitSlowly([increment(0), 'do sleep(0.02); flush binary logs']),
     'a slow commit that fills its file': async () => {
       await this.#run('set global max_binlog_size = 4096')
@@ -129,7 +133,7 @@ class Trial {
   }
 
   #besideWriters(sql?: string): Promise<unknown> {
-    // Each writer draws from a generator of its own, so that its statements do not depend on the timing.
+    // Each writer has its own random number generator, so that its statements don't depend on timing.
     const writing = WRITERS.map((id) => this.#write(id, seededRandom(this.draw(2 ** 31))))
     return Promise.all([...writing, sql && sleep(this.draw(20)).then(() => this.#run(sql))])
   }
@@ -170,7 +174,10 @@ class Trial {
     }
   }
 
-  /** Each row changes only once here, because a second change would invalidate an entry that the first has left stale. */
+  /**
+   * Each row changes only once here. If the first change left an entry stale, a second would invalidate it and hide the
+   * bug.
+   */
   async #commitSlowly(statements: string[]): Promise<void> {
     const { on, off } = SLOW_COMMITS[this.server.kind]
     await this.#run(on)

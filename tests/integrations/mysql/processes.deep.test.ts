@@ -1,4 +1,4 @@
-/** Followers in processes of their own. Only there can a test choose which copy of the library has started first. */
+/** Runs followers in separate processes, the only way for a test to control which copy of the library starts first. */
 import { execFile } from 'node:child_process'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -21,7 +21,9 @@ const PRELUDE = `
   const tables = ${JSON.stringify(BLOG_TABLES)}
 `
 
-/** Runs a script over the sources until its process ends by itself, and returns the JSON that it has printed. */
+/**
+ * Bundles a script with the sources, runs it until its process exits on its own, and returns the JSON that it printed.
+ */
 async function run(script: string): Promise<unknown> {
   const outfile = join(temporaryFolder(), 'script.mjs')
   await build({

@@ -6,7 +6,7 @@ import { BLOG, eventually, failureOf, openDatabase, probeBlog, RENAME_ADA } from
 it.runIf(requireMysql('mysql') && requireMysql('mariadb'))(
   'followMysql rejects a MariaDB replica of a MySQL primary until log_slave_updates is on',
   async () => {
-    // MariaDB knows neither MySQL's default collation nor its default plugin for passwords.
+    // MariaDB supports neither MySQL's default collation nor its default authentication plugin.
     const settings = { collation_server: 'utf8mb4_general_ci', mysql_native_password: 'ON' }
     const [primary, replica] = await Promise.all([startMysql('mysql', { settings }), startMysql('mariadb')])
     const database = await openDatabase(replica)

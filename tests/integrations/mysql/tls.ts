@@ -1,11 +1,11 @@
-/** TLS for the servers of tests. */
+/** TLS setup for test servers. */
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { onTestFinished } from 'vitest'
 import { makeCertificate } from '../../../packages/distributed/test-support/secure-server.js'
 
-/** Returns the settings of a server with a new certificate for `localhost`, and the authority that a client has to trust. */
+/** Returns the server settings for a new `localhost` certificate, and the CA certificate that clients must trust. */
 export async function prepareTls(): Promise<{ settings: Record<string, string>; ca: string }> {
   const { cert, private: key } = await makeCertificate()
   const folder = await mkdtemp(join(tmpdir(), 'mtaio-tls-'))

@@ -74,7 +74,8 @@ onBothServers(({ kind, server, open }) => {
         await eventually(events).toContainEqual(expect.objectContaining({ Info: status!.File }))
         return (await events()).at(-1)!.Event_type
       }
-      // The checkpoint follows a rotation when InnoDB next flushes its log, which may be before the commit is held.
+      // After a rotation, the checkpoint is written when InnoDB next flushes its log. That may happen before the commit
+      // is held, so retry until the checkpoint comes last.
       for (let attempt = 0, isBehind = false; !isBehind; attempt++) {
         expect(attempt).toBeLessThan(20)
         await database.query("insert into visits (note) values (repeat('x', 5000))")
@@ -105,7 +106,7 @@ onBothServers(({ kind, server, open }) => {
         const reportedFile = () => server().query("show status like 'binlog_snapshot_file'")
         const change = (name: string, bytes: number) =>
           `update users set name = '${name}' where id = 1; insert into visits (note) values (repeat('x', ${bytes}))`
-        // A checkpoint corrects the offset within a second, which may be too early for an attempt.
+        // A checkpoint corrects the offset within a second. If that happens too early in an attempt, try again.
         for (let attempt = 0, isForced = false; !isForced; attempt++) {
           expect(attempt).toBeLessThan(50)
           await server().query('flush binary logs')
@@ -120,7 +121,7 @@ onBothServers(({ kind, server, open }) => {
           const end = await written()
           await running?.db.sync()
           isForced = (await reported()) === end - further
-          // A follower that starts waits for the checkpoint, so the offset can only be checked before.
+          // A starting follower waits for the checkpoint, so the offset can only be checked before it starts.
           const following = running ?? (await database.follow())
           await following.cache.set('name', 'Eve', { tags: following.db.rows('users', { id: 1 }) })
           await release()

@@ -105,7 +105,7 @@ describe.runIf(HAS_POSTGRES)('cachedDriver', () => {
     await warm(NAME)
     await eventually(() => outcomeOf(readStray)).toBe(OTHER_SERVER)
     await eventually(() => errors).toMatchObject([{ message: expect.stringContaining('give both the same address') }])
-    // The connection for polls is renewed at most once in five seconds.
+    // The polling connection is reopened at most once every five seconds.
     for (let second = 0; second < 4; second++) {
       pass(1000)
       await readStray()

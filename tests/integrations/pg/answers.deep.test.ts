@@ -18,7 +18,7 @@ const KINDS = `create type mood as enum ('glad', 'sad');
 const ALL_KINDS = 'select *, id as "__proto__", note as id from kinds order by kinds.id'
 const TITLE = 'select title from posts where id = $1'
 
-/** Returns a cache whose lookups wait for a gate while there is one. */
+/** Returns a cache whose lookups wait for `hold.gate` whenever it's set. */
 function gatedCache() {
   const cache = new TTLCache()
   const getOrSet = cache.getOrSet.bind(cache) as (...args: unknown[]) => Promise<unknown>
@@ -264,7 +264,8 @@ describe.runIf(HAS_POSTGRES)('a query through cacheQueries', () => {
     const renaming = database.query(RENAME)
     const began = Date.now()
     let name = 'Ada'
-    // After ten seconds the connection asks for its session, which would also let the event loop turn.
+    // Check only the first hits. After ten seconds, the connection queries its session state, which also yields to the
+    // event loop.
     for (let count = 0; name === 'Ada' && count < 1e6 && Date.now() - began < 60_000; count++) {
       const hasTurned = vi.fn()
       if (count < 3) setImmediate(hasTurned)

@@ -52,7 +52,7 @@ export async function openCached(database: Database, setup: Setup = {}) {
   /** Repeats a query until its shape is analyzed and its result is stored. Returns `'hit'` or the lasting bypass reason. */
   async function settle(run: () => Promise<unknown>): Promise<string> {
     let outcome = ''
-    // pg rejects a query before its connection is ready again, so the next query may find that busy.
+    // pg rejects a failed query before its connection is ready again, so the next query may find the connection busy.
     const isPassing = async () => {
       outcome = await outcomeOf(run)
       return [NOT_ANALYSED, 'miss', 'its connection is busy', 'it is not prepared on its connection yet'].includes(
@@ -77,7 +77,7 @@ export async function openCached(database: Database, setup: Setup = {}) {
     /** Returns the first column of the first row. */
     value: async (text: string, values?: unknown[]): Promise<any> =>
       Object.values((await pool.query(text, values)).rows[0] ?? {})[0],
-    /** `settle` for a text on the pool. */
+    /** Calls `settle` for a SQL query on the pool. */
     warm: (text: string, values?: unknown[]) => settle(() => pool.query(text, values)),
     /** Takes the pool's connection until the test ends. */
     async connect(from = pool) {

@@ -13,9 +13,9 @@ export interface Counter {
 
 interface Commit extends Counter {
   readonly at: number
-  /** Without a trigger, only a check of the catalog notices that the table can no longer be cached. */
+  /** False if no trigger logged the commit. Then only a catalog check detects that the table is no longer cacheable. */
   readonly isLogged: boolean
-  /** The process whose statement has named the table. */
+  /** The process that wrote this commit with a statement that names the table, and so must see it immediately. */
   readonly knownTo?: number
 }
 
@@ -30,7 +30,7 @@ interface Span {
   readonly ended: number
 }
 
-/** A read whose answer lacks a commit that came before its call. */
+/** A read whose result is missing a commit that finished before the read began. */
 interface OldAnswer extends Reader, Span {
   readonly round: string
   readonly lacks: readonly Commit[]
@@ -49,7 +49,7 @@ export class History {
   readonly #cursorWrites: Span[] = []
   readonly #syncedAt = new Map<number, number>()
 
-  /** @param bound - how old a hit may be, ms */
+  /** @param bound - the maximum staleness of a hit, in milliseconds */
   constructor(private readonly bound: number) {}
 
   get boundOfDdl(): number {
@@ -108,8 +108,9 @@ export class History {
   }
 
   /**
-   * A process that relies on another's poll learns its age from a cursor in the shared cache. That age lacks the time in
-   * which the cursor was on its way there. Returns the longest such time among the cursors that a read may have relied on.
+   * A process that relies on another process's poll gets that poll's age from a cursor in the shared cache. The age
+   * excludes the time that writing the cursor took. Returns the longest such time among the cursors that a read may
+   * have relied on.
    */
   #cursorDelay(read: Span): number {
     const writes = this.#cursorWrites.filter(

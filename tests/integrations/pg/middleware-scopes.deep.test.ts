@@ -1,4 +1,7 @@
-/** The middleware on the oldest Node. The word "scope" in its name keeps this file there. */
+/**
+ * Runs the middleware tests on the oldest supported Node.js. scripts/lib/test-files.mjs selects that version because
+ * the file name contains "scope".
+ */
 import { describeMiddleware } from './middleware.js'
 
 describeMiddleware()

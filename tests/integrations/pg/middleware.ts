@@ -31,12 +31,12 @@ import { stopClocks } from './stop-clocks.js'
 const [CACHED, PLAIN] = ['/catalog/lamp', '/cart']
 const NAME = 'select name from products where id = 1'
 const LOGINS = `create table logins as select * from (values ('ada', 1), ('grace', 2)) as given (token, favorite)`
-/** It arrives in several chunks, so its end is an event of the socket. */
+/** This body arrives in several chunks, so its end is triggered by a socket event. */
 const LARGE_BODY = { padding: 'x'.repeat(90_000) }
 const WRITE_METHODS = ['POST', 'PUT', 'PATCH', 'DELETE']
 
 interface Application {
-  /** Runs the framework's line of the recipe, with these names. */
+  /** Runs the recipe's line for this framework, with `names` in scope. */
   install(names: object): Promise<unknown>
   /** Runs before the middleware, as a login check does. */
   before(): Promise<void>
@@ -131,7 +131,7 @@ export function describeMiddleware(): void {
       const [response] = (await once(sent, 'response')) as [IncomingMessage]
       return { status: response.statusCode, ...((await json(response)) as object) }
     }
-    /** Returns `''` for a query outside of all scopes, because the counts leave it out. */
+    /** Returns `''` for a query outside any scope, because the statistics don't count it. */
     async function outcomeOf(run: () => Promise<unknown>): Promise<string> {
       const before = getStats()
       await run()
@@ -215,7 +215,7 @@ export function describeMiddleware(): void {
       const agent = new Agent({ keepAlive: true })
       onTestFinished(() => agent.destroy())
       const paths = Array.from({ length: 60 }, (_, n) => (n % 2 === 0 ? CACHED : PLAIN))
-      // All handlers read at once, when the last request has arrived.
+      // All handlers read concurrently, once the last request has arrived.
       const all = gate()
       let arrived = 0
       steps.handle = async () => (++arrived === paths.length ? all.open() : all.wait())
@@ -236,7 +236,7 @@ export function describeMiddleware(): void {
         if (step === 'before') steps.before = aborted.wait
         steps.handle = async () => {
           if (step === 'handle') await aborted.wait()
-          // This read stays in the request's context, as that of a timer does.
+          // This read keeps the request's async context, as a read in a timer callback would.
           leftBehind = later.wait().then(() => outcomeOf(readName))
         }
 

@@ -1,9 +1,10 @@
-/** Texts of statements for the tokenizer, and seeded mutations of them. */
+/** SQL statements for the tokenizer tests, and seeded mutations of them. */
 import { type Draw, pick, range } from './oracle-workload.js'
 
 /**
- * Each overload of `f` is a user's function, but the one that takes an integer or a `float4` is compiled and immutable, and so may be
- * cached. A value that changes its type therefore changes the verdict. Likewise, `public.in` may be cached with two arguments only.
+ * Every overload of `f` is user-defined, but those that take an integer or a `float4` are compiled and immutable, so
+ * they're cacheable. Changing a value's type can therefore change a query's cacheability. Likewise, `public.in` is
+ * cacheable only with two arguments.
  */
 export const SCHEMA = `
   create table t1 (n integer, s text, d date);
@@ -46,7 +47,7 @@ const PIECES = [
   ...`' '' " \\ \\' $ $$ $a$ ; -- /* */ /**/ - + * / . , ( ) e E' b x u& _ 0 1 0x é :: in`.split(' '),
   ...[' ', '\n', '\r', '\t', '\f', '\v', '\u00a0', "'\n'", '; select 2', '; select 2 --', ', t2', ' for update'],
 ]
-/** What may follow a statement, or stand for a space, without changing its meaning. */
+/** Text that can follow a statement, or replace a space, without changing the statement's meaning. */
 const FILLERS = [';', ' ;', ';\n', ';\f', ';\v', '/* a */', "/* ' */", '/* /* ; */ */', '-- a\n', "-- '\r"]
 
 function replaceOne(draw: Draw, text: string, pattern: RegExp, replace: (found: string) => string): string {

@@ -1,4 +1,4 @@
-/** The oracle's tables and roles, and the queries, writes and DDL that it draws. */
+/** The oracle test's tables and roles, and its randomly generated queries, writes, and DDL. */
 import { type PostgresTables, postgresSetup } from '@mtaio/core/postgres'
 import { seededRandom } from '../../../packages/policies/src/testing/seeded-random.js'
 
@@ -10,9 +10,12 @@ export interface Query {
   readonly values: unknown[]
 }
 
-/** Both have tables and views of the same names, with other rows. Each session has one of them in its path, and then `common`. */
+/**
+ * Both schemas have tables and views with the same names but different rows. Each session's search path is one of them,
+ * followed by `common`.
+ */
 export const SCHEMAS = ['north', 'south']
-/** At first a clerk may read everything, and a guest neither `posts` nor the partitions of `orders`. */
+/** Initially, a clerk can read everything, while a guest can't read `posts` or the partitions of `orders`. */
 export const ROLES = ['clerk', 'guest']
 
 const ROWS = 8
@@ -155,7 +158,7 @@ export function drawQueries(draw: Draw): Query[] {
   })
 }
 
-/** These show every change of a relation, which a drawn query may filter out. */
+/** These queries reveal every change to a relation, whereas a random query may filter the change out. */
 export const WHOLE_RELATIONS: Query[] = ['users', 'orders', 'plans', 'buyers'].map((relation) => ({
   text: `select * from ${relation}`,
   values: [],
@@ -175,7 +178,7 @@ export function rowChange(draw: Draw, table: string): string {
   ])
 }
 
-/** Each change of the catalog comes with the one that undoes it. Each runs as one transaction. */
+/** Pairs each catalog change with the SQL that undoes it. Each runs as one transaction. */
 export function catalogChanges(draw: Draw): [change: string, undo: string][] {
   const schema = pick(draw, SCHEMAS)
   const [users, posts, orders] = [`${schema}.users`, `${schema}.posts`, `${schema}.orders`]

@@ -48,9 +48,9 @@ const CACHE_KINDS = KINDS.includes('Redis') ? [...KINDS, 'a near cache'] : KINDS
 const TRIALS = drawnCases(CACHE_KINDS.length, CACHE_KINDS.length)
 const SESSIONS = ROLES.flatMap((role) => SCHEMAS.map((schema) => ({ role, schema })))
 const WRITERS = 3
-/** Analyses run in the background, so a round repeats its reads until they have ended, but not more often than this. */
+/** Analyses run in the background, so a round repeats its reads until they finish, up to this many times. */
 const MAX_PASSES = 100
-/** Random writes may meet a deadlock, a key that exists, a partition that is detached, or a column that is renamed. */
+/** Random writes may fail on a deadlock, a duplicate key, a detached partition, or a renamed column. */
 const COLLISIONS = ['40P01', '23505', '23502', '23514', '42P10']
 
 /** The rows or the error code of each query in each session. */
@@ -77,9 +77,12 @@ class Trial {
     private readonly draw: Draw,
   ) {}
 
-  /** A round writes one table only. A write to a second one would invalidate a join that lacks the tag of the first. */
+  /**
+   * Each round writes to only one table. If a join lacked that table's tag, a write to a second table would invalidate
+   * the join and hide the bug.
+   */
   async write(table: string, ddl?: string): Promise<void> {
-    // Each writer draws from a generator of its own, so that its statements do not depend on the timing.
+    // Each writer has its own random number generator, so that its statements don't depend on timing.
     const writers = range(WRITERS).map(() => this.#transact(table, seededRandom(this.draw(2 ** 31))))
     const event = Promise.all([...writers, ddl && this.#changeCatalog(ddl)])
     let isOver = false
@@ -110,7 +113,7 @@ class Trial {
     return Promise.all(this.processes.map(({ db }) => db.sync()))
   }
 
-  /** An unsettled read may be a hit when it is repeated. */
+  /** Unsettled reads are misses and reads that aren't analyzed yet. They may become hits when repeated. */
   #counts(): { hits: number; unsettled: number } {
     const counts = { hits: 0, unsettled: 0 }
     for (const { hits, misses, reasons } of this.processes.map(({ getStats }) => getStats())) {
@@ -132,7 +135,7 @@ class Trial {
 
   async #transact(table: string, draw: Draw): Promise<void> {
     for (const _ of range(2)) {
-      // The statements of one text are one transaction, unless the text ends that itself.
+      // Statements sent in one query string run as one transaction, unless one of them ends it.
       const sql = `${rowChange(draw, table)}; select pg_sleep(${draw(10) / 1000})${draw(4) === 0 ? '; rollback' : ''}`
       this.#statements.push(sql)
       await this.database.query(sql).catch((error) => {
@@ -141,7 +144,7 @@ class Trial {
     }
   }
 
-  /** Repeats DDL that has lost a deadlock, because the next round undoes it. */
+  /** Retries DDL that failed on a deadlock. It has to succeed, because the next round undoes it. */
   async #changeCatalog(sql: string): Promise<void> {
     this.#statements.push(sql.slice(0, 300))
     const attempt = () => this.database.query(sql).then(ignore, (error) => error)
@@ -181,7 +184,8 @@ describe.each(SERVERS)('on $name', ({ isInstalled, programs }) => {
     })
     afterAll(() => server?.stop())
 
-    // The servers begin with different kinds, so that a third of the trials meets two kinds and their changes of the catalog.
+    // Each server starts with a different kind of cache, so that even a third of the trials covers two kinds and their
+    // catalog changes.
     const firstKind = programs ? 1 : 0
     const runs = TRIALS.map((trial): [kind: string, cycle: number] => [
       CACHE_KINDS[(firstKind + trial) % CACHE_KINDS.length]!,
@@ -211,7 +215,8 @@ describe.each(SERVERS)('on $name', ({ isInstalled, programs }) => {
         await trial.write(table)
         await trial.compare(`writes to ${table}`)
       }
-      // The kinds of cache share the changes between them, because each change has all shapes analysed again.
+      // The catalog changes are divided among the kinds of cache, because each change causes all shapes to be
+      // reanalyzed.
       const changes = catalogChanges(draw).filter(
         (_, index) => (index + SEED + cycle) % CACHE_KINDS.length === kindIndex,
       )

@@ -21,7 +21,7 @@ describe.runIf(HAS_POSTGRES).each(['pg', 'pg-oldest'])('read-your-writes in cach
     const writer = await scoped.openPool().connect()
     onTestFinished(() => writer.release())
     await scoped.warm(NAME)
-    /** Lets a poll come, and caches `NAME` again. */
+    /** Advances the clocks so that a poll is due, and caches `NAME` again. */
     const poll = async () => {
       pass(200)
       await scoped.warm(NAME)

@@ -20,7 +20,7 @@ export async function runSetUp(
   poolSettings: object = {},
 ): Promise<Omit<CachedDriver<any>, 'close'> & { pool: any }> {
   function patientDriver(module: any, options: CachedDriverOptions): CachedDriver<any> {
-    // On a busy machine, reads would not wait for a poll.
+    // With the default timeout, reads on a busy machine would give up waiting for a poll.
     const made = cachedDriver(module, { ...options, timeout: '30s' })
     onTestFinished(made.close)
     return made

@@ -21,7 +21,7 @@ const CHANGE = `
 /** Several times as many reads as any of the pools has connections. */
 const CROWD = 40
 
-/** The ORMs that take the option `Client` of `cacheQueries`. The others take its pool, by the guide's line. */
+/** The ORMs that take the `Client` from `cacheQueries` as an option. The others take its pool, as the guide shows. */
 const TAKE_CLIENT = ['Prisma', 'Knex', 'TypeORM', 'Sequelize']
 
 const CURRENT_SETTINGS = `select current_schema::text as schema, current_setting('TimeZone') as "timeZone"`
@@ -67,7 +67,10 @@ function adopt(shop: ShopOrm, orm: any): any {
   return orm
 }
 
-/** Repeats each read until the cache answers all its queries, compares every answer, and returns the answers. */
+/**
+ * Repeats each read until all its queries are hits, compares each result with the uncached one, and returns the
+ * results.
+ */
 async function readUntilHits(ways: Ways, reads: ShopOrm['reads']): Promise<Record<string, unknown>> {
   const answers: Record<string, unknown> = {}
   for (const [name, read] of Object.entries(reads)) {
@@ -91,7 +94,10 @@ async function expectHitsUntilChange(ways: Ways, reads: ShopOrm['reads'], change
   for (const name of Object.keys(reads)) expect(after[name], name).not.toEqual(before[name])
 }
 
-/** Lets both kinds of read wait for the same connections. The counts leave out the reads that pg gets as they are. */
+/**
+ * Makes cached and plain reads compete for the same connections. The statistics must exclude the plain reads, which go
+ * to pg unchanged.
+ */
 async function expectOnlyCachedReadsCounted(ways: Ways, read: Read): Promise<void> {
   const counted = ({ hits, misses, bypasses }: QueryStats) => hits + misses + bypasses
   const crowd = (...kinds: Ways['plain'][]) =>
@@ -113,7 +119,7 @@ async function expectRefusal(write: PromiseLike<unknown>): Promise<void> {
 
 describe.runIf(HAS_POSTGRES).each(Object.keys(SHOP_ORMS))('the %s query caching recipe', (name) => {
   let loading: ShopOrm | Promise<ShopOrm> | undefined
-  /** Generating Prisma's client takes seconds, so the tests of an ORM share that. */
+  /** Generating Prisma's client takes seconds, so each ORM is loaded once for all of its tests. */
   const loadShop = async (): Promise<ShopOrm> => (loading ??= SHOP_ORMS[name]!())
 
   async function openShop({ hasSettings = false, port = postgres.server().port }: Variant) {

@@ -13,7 +13,7 @@ import { stopClocks } from './stop-clocks.js'
 const [CACHED, CURRENT] = ['Ada', 'Augusta']
 const SCHEMA = `${BLOG} create table visits (id integer);
   create function visit() returns void language sql as 'insert into visits values (1)';`
-/** It names no followed table, so only its scope can know of it. */
+/** This write doesn't name a followed table, so only the scope that runs it can detect it. */
 const VISIT = 'insert into visits values (1)'
 const LOGIN = 'select name from users where id = 2 and now() is not null'
 

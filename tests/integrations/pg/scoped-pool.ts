@@ -19,7 +19,7 @@ export function openScoped(database: Pick<Database, 'url'>, setup: ScopedSetup =
   const errors: any[] = []
   cache.on('error', (error) => errors.push(error))
 
-  /** The texts that the pools have sent to the server, and those of the connection for polls. */
+  /** The SQL that the pools have sent to the server, and the SQL that the polling connection has sent. */
   const [sent, polled]: [string[], string[]] = [[], []]
   let clients = 0
   class Client extends module.Client {
@@ -67,7 +67,7 @@ export function openScoped(database: Pick<Database, 'url'>, setup: ScopedSetup =
     errors,
     sent,
     polled,
-    /** Returns how many connections for polls have been tried. */
+    /** Returns the number of attempts to open a polling connection. */
     clients: () => clients,
     pool,
     openPool,

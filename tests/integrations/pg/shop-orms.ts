@@ -175,7 +175,7 @@ async function prisma(): Promise<ShopOrm> {
   const folder = fileURLToPath(new URL('../frameworks/dist/prisma-shop', import.meta.url))
   mkdirSync(folder, { recursive: true })
   writeFileSync(join(folder, 'schema.prisma'), PRISMA_SCHEMA)
-  // Generating needs no schema engine, which would be downloaded.
+  // `prisma generate` doesn't need the schema engine, so a placeholder path keeps it from being downloaded.
   const env = { ...process.env, CHECKPOINT_DISABLE: '1', PRISMA_SCHEMA_ENGINE_BINARY: process.execPath }
   const command = requireFramework.resolve('prisma/build/index.js')
   await promisify(execFile)(process.execPath, [command, 'generate'], { cwd: folder, env })
@@ -347,7 +347,7 @@ function sequelize(): ShopOrm {
   }
 }
 
-/** By their names in the recipes. */
+/** Keyed by the names that the recipes use. */
 export const SHOP_ORMS: Record<string, () => ShopOrm | Promise<ShopOrm>> = {
   Drizzle: drizzle,
   Kysely: kysely,

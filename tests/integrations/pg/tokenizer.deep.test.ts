@@ -25,7 +25,10 @@ const SERVERS = [
   { name: 'PostgreSQL 18', isInstalled: requirePostgresMajor(18), programs: findPostgresMajor(18) },
 ]
 
-/** Draws texts, and returns those that the tokenizer accepts. Even a small share of the cases has enough for each check. */
+/**
+ * Generates SQL texts, and returns those that the tokenizer accepts. Even a run with a small fraction of the cases gets
+ * enough texts for each check.
+ */
 function acceptedTexts(deep: number): (Pick<Statement, 'shape' | 'sample' | 'digest'> & { text: string })[] {
   return drawTexts(seededRandom(SEED), Math.max(500, cases(deep))).flatMap((text) => {
     const statement = statementOf(text)
@@ -68,7 +71,10 @@ describe.each(SERVERS)(`on $name, with seed ${SEED}`, ({ isInstalled, programs }
       await server?.stop()
     })
 
-    /** Returns `undefined` for a text that PostgreSQL rejects. The line break ends a comment. */
+    /**
+     * Returns a text's cacheability, or `undefined` if PostgreSQL rejects it. The added newline ends any trailing
+     * comment.
+     */
     async function verdictOf(text: string): Promise<string | undefined> {
       const { rows } = await client.query("select mtaio.reads($1, '{pg_catalog,public}') as answer", [`${text}\n`])
       return 'failure' in rows[0].answer ? undefined : JSON.stringify(decideCacheability(rows[0].answer, tagsByOid)(''))
@@ -81,7 +87,7 @@ describe.each(SERVERS)(`on $name, with seed ${SEED}`, ({ isInstalled, programs }
       )
     }
 
-    /** With the extended protocol, PostgreSQL counts the statements before it looks at their names. */
+    /** With the extended protocol, PostgreSQL rejects multiple statements before it resolves any names in them. */
     async function isSeveralStatements(text: string): Promise<boolean> {
       const failure = await client.query({ text, queryMode: 'extended' }).catch((error: unknown) => error)
       return /cannot insert multiple commands/.test(failure.message)
@@ -91,12 +97,14 @@ describe.each(SERVERS)(`on $name, with seed ${SEED}`, ({ isInstalled, programs }
       const shapes = new Groups()
       const verdictsOfSamples = new Map<string, string | undefined>()
       for (const { text, shape, sample } of acceptedTexts(3000)) {
-        // The analysis takes no semicolon, so of such a text only the sample has a verdict.
+        // `mtaio.reads` doesn't accept semicolons, so if a text contains one, only its sample is checked for
+        // cacheability.
         const verdict = text.includes(';') ? undefined : await verdictOf(text)
         if (verdict !== undefined) shapes.add(shape, text, verdict)
         if (sample === text) continue
         if (!verdictsOfSamples.has(sample)) verdictsOfSamples.set(sample, await verdictOf(sample))
-        // The sample of a text that PostgreSQL rejects can be valid, and then stands for its shape.
+        // A text that PostgreSQL rejects can still have a valid sample, whose cacheability then applies to the whole
+        // shape.
         const ofSample = verdictsOfSamples.get(sample)
         if (ofSample !== undefined || verdict !== undefined) shapes.add(shape, sample, ofSample ?? 'rejected')
       }

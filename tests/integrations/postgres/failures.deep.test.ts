@@ -118,7 +118,7 @@ describe.runIf(HAS_POSTGRES)('a follower of a PostgreSQL standby', () => {
       server = servers[index]!
       return db.sync()
     }
-    // One switch is a failover.
+    // A single switch looks like a failover, so it isn't reported.
     await switchTo(1)
     expect(errors).toEqual([])
     for (const index of [0, 1, 0]) await switchTo(index)
@@ -134,7 +134,7 @@ describe.runIf(HAS_POSTGRES)('a follower of a PostgreSQL standby', () => {
     await database.query("update users set name = 'lost' where id = 1")
     await following.db.sync()
     expect(await readName(following, reader)).toBe('lost')
-    // The transaction ids of the new primary pass those of the old one.
+    // Advance the new primary's transaction IDs past those of the old primary.
     await standby.psql('select pg_current_xact_id();'.repeat(20))
     proxy.target = standby.port
     proxy.reset()

@@ -63,7 +63,7 @@ const lagReported = ({ errors }: Following) =>
 describe.runIf(CAN_RUN).each(['memory', 'Redis'])('when loads and polls share an overloaded pool, with %s', (kind) => {
   const KEYS = 1000
 
-  /** 500 requests per second, for rows of which the pool can load 200 per second. */
+  /** Simulates 500 requests per second against a pool that can load only 200 rows per second. */
   async function openShop() {
     const database = await postgres.open(`create table items as select generate_series(1, ${KEYS}) id`, {
       items: ['id'],
@@ -141,7 +141,7 @@ describe.runIf(CAN_RUN).each(KINDS)('when a poll hangs past maxLag, with %s', (k
     expect(await Promise.all(reads)).toEqual([undefined, undefined, undefined, 'session'])
     expect(await cache.getOrSet('post 10', () => 'loaded', { tags: db.rows('posts', { id: 10 }) })).toBe('loaded')
     expect(await cache.get('post 10')).toBeUndefined()
-    // These must not come back with the others.
+    // These entries must stay invalid when the others become readable again.
     await cache.expire('posts of 1')
     await cache.delete('posts of 2')
     expect(await cache.take('all posts')).toBeUndefined()

@@ -192,7 +192,7 @@ describe.runIf(HAS_POSTGRES)('with logical replication', () => {
     return { source, subscriber, warnings }
   }
 
-  /** Writes notes, prunes their rows of the log, and waits until the subscriber has applied that. */
+  /** Writes notes, prunes their rows from the change log, and waits until the subscriber has applied those changes. */
   async function writeAndPrune(source: Database, subscriber: Database): Promise<void> {
     const following = await source.follow({ ...BY_SYNC, tables: TABLES })
     const gone = await probe(following, { note: following.db.rows('notes', { id: 1 }) })

@@ -116,7 +116,7 @@ function generatePrismaClient(): Promise<any> {
       model User {\n id Int @id\n name String\n}
       model Product {\n id Int @id\n price Decimal\n}`
     writeFileSync(join(folder, 'schema.prisma'), schema)
-    // Generating needs no schema engine, which would be downloaded.
+    // `prisma generate` doesn't need the schema engine, so a placeholder path keeps it from being downloaded.
     const env = { ...process.env, CHECKPOINT_DISABLE: '1', PRISMA_SCHEMA_ENGINE_BINARY: process.execPath }
     const command = requireFramework.resolve('prisma/build/index.js')
     await promisify(execFile)(process.execPath, [command, 'generate'], { cwd: folder, env })

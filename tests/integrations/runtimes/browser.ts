@@ -1,4 +1,4 @@
-/** What an application for browsers imports. */
+/** The imports that a browser application would use. */
 import { TTLCache } from '@mtaio/core'
 import { withCache } from '@mtaio/decorators'
 

@@ -8,12 +8,12 @@ import { fileURLToPath } from 'node:url'
 import { build } from 'esbuild'
 
 export interface Worker {
-  /** Returns the JSON of the answer, or the status of a failure. */
+  /** Returns the response's JSON, or its status if the request failed. */
   ask(path: string): Promise<unknown>
   stop(): Promise<void>
 }
 
-/** Returns the path of the program. */
+/** Installs workerd, and returns the path of its executable. */
 export function installWorkerd(folder: string): string {
   writeFileSync(join(folder, 'package.json'), '{"private":true}')
   execFileSync('npm', ['install', '--no-audit', '--no-fund', 'workerd@latest'], { cwd: folder, stdio: 'pipe' })
@@ -24,7 +24,7 @@ interface WorkerOptions {
   /** A file beside this one. */
   readonly file: string
   readonly date: string
-  /** By name, each in the syntax of workerd, such as `text = "a"`. */
+  /** Bindings by name, each in workerd's configuration syntax, such as `text = "a"`. */
   readonly bindings: Readonly<Record<string, string>>
   /** Further fields of the Worker in workerd's configuration. */
   readonly fields?: string
@@ -40,9 +40,10 @@ export async function startWorker(program: string, parent: string, options: Work
     format: 'esm',
     target: 'es2022',
     conditions: ['workerd', 'worker', 'browser'],
-    // As wrangler does with `nodejs_compat`: the built files import Node's modules with and without the prefix.
+    // The built files import Node.js modules with and without the `node:` prefix. Keep both forms external, as wrangler
+    // does with `nodejs_compat`.
     external: ['node:*', ...builtinModules],
-    // Without the `paths` of the workspace, which lead to the sources.
+    // Ignore the workspace's `paths`, which point to the sources.
     tsconfigRaw: '{}',
   })
   writeFileSync(join(folder, 'config.capnp'), configOf(options))

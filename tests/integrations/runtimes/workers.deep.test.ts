@@ -19,7 +19,7 @@ const source = createServer(({ url }, response) => {
   requests.set(url!.slice(1), [...(requests.get(url!.slice(1)) ?? []), response])
 })
 
-/** Waits for the source's request with this number, from 1. */
+/** Waits for the data source's nth request for `name`, counting from 1. */
 async function sourceRequest(name: string, number = 1): Promise<ServerResponse> {
   await until(() => expect(requests.get(name)?.[number - 1]).toBeDefined())
   return requests.get(name)![number - 1]!
@@ -38,7 +38,7 @@ afterAll(() => {
   rmSync(folder, { recursive: true, force: true })
 })
 
-// Before `navigator`, before `WeakRef`, and with both.
+// The first date predates `navigator`, the second predates `WeakRef`, and the third has both.
 describe.each(['2021-11-03', '2024-01-01', '2026-04-01'])(
   'a module-scope cache in a Cloudflare Worker, with compatibility date %s',
   (date) => {
@@ -97,7 +97,7 @@ describe.each(['2021-11-03', '2024-01-01', '2026-04-01'])(
       expect(requests.get(name)).toHaveLength(2)
     })
 
-    // These take seconds, and do not depend on the date.
+    // The tests below take seconds and don't depend on the compatibility date, so they run only for the latest one.
     if (date < '2026') return
 
     describe('slow loads', () => {

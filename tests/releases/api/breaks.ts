@@ -10,8 +10,8 @@ import { ModuleComparison } from './module-comparison.js'
 const root = fileURLToPath(new URL('../../../', import.meta.url))
 
 /**
- * Returns a sentence for each change of the built declarations since a release that breaks a program.
- * Where a later release covers a report, which is then deleted, this checks only the entry points and names in `api.json`.
+ * Returns a message for each breaking change in the built declarations since a release. If a report was deleted because
+ * a later release covers it, this checks only the entry points and names in `api.json`.
  */
 export function breaksSince(release: Release): string[] {
   const { folder, api } = release
@@ -38,13 +38,13 @@ export function breaksSince(release: Release): string[] {
   return [...new Set(breaks)]
 }
 
-/** What only the report of an older release guards at an entry point. */
+/** A part of an entry point's API that only the older release's report protects. */
 interface Gap {
   readonly specifier: string
   readonly sentence: string
 }
 
-/** Returns each thing that the reports of the older release guard, and those of the newer one do not. */
+/** Returns everything that the older release's reports protect and the newer release's reports don't. */
 export function notCovered(older: Release, newer: Release): Gap[] {
   const [released, later] = [older, newer].map(modulesOf)
   const comparison = new ModuleComparison({
@@ -61,7 +61,7 @@ export function notCovered(older: Release, newer: Release): Gap[] {
   })
 }
 
-/** Returns path → text of the files that stand for the reports and the entry points of a release. */
+/** Returns virtual declaration files (path → text) for a release's reports and entry points. */
 function modulesOf(release: Release): Map<string, string> {
   const { folder, api } = release
   const reported = reportedPackages(release)
@@ -79,7 +79,10 @@ function pathOf(folder: string, name: string): string {
   return join(folder, `${name.replaceAll('/', '-')}.d.ts`).replaceAll('\\', '/')
 }
 
-/** The code of a report. Its imports of other packages lead to the files that stand for their released entry points. */
+/**
+ * Extracts a report's code, and redirects its imports of other packages to the virtual files for their released entry
+ * points.
+ */
 function declarationsOf(report: string): string {
   const [, code] = readFileSync(report, 'utf8').split(/^```\w*$/m)
   return code.replace(/from '(@mtaio\/[^']+)'/g, (_, specifier) => `from './${specifier.replaceAll('/', '-')}.js'`)

@@ -1,4 +1,4 @@
-/** Compares the exports of released modules with today's, in one program of the compiler. */
+/** Compares the exports of released modules with the current ones, in a single TypeScript program. */
 import ts from 'typescript'
 import { type Demand, TypeComparison } from './type-comparison.js'
 
@@ -43,13 +43,13 @@ export class ModuleComparison {
     return new Map(checker.getExportsOfModule(module).map((symbol) => [symbol.name, symbol]))
   }
 
-  /** Returns a sentence for each change from one file to the other that breaks a program. */
+  /** Returns a message for each breaking change between two files. */
   breaks(oldPath: string, newPath: string, specifier: string): string[] {
     const nows = this.exportsOf(newPath)
     const olds = [...this.exportsOf(oldPath)]
     const gone = olds.filter(([name]) => !nows.has(name)).map(([name]) => `${specifier} no longer exports ${name}`)
     const kept = olds.filter(([name]) => nows.has(name))
-    // The values come first, because they show which way the values of each type flow.
+    // Compare exported values first, because they reveal whether each type is used as an input or an output.
     const ofValues = kept.flatMap(([name, old]) => this.#valueBreaks(name, old, nows.get(name)!))
     const ofTypes = kept.flatMap(([name, old]) => this.#typeBreaks(name, old, nows.get(name)!))
     return [...new Set([...gone, ...ofValues, ...ofTypes])]
@@ -68,7 +68,7 @@ export class ModuleComparison {
     if (!(old.flags & ts.SymbolFlags.Type)) return []
     if (!(now.flags & ts.SymbolFlags.Type)) return [`${name} is no longer a type`]
     const [before, after] = [old, now].map((symbol) => this.#checker.getDeclaredTypeOfSymbol(symbol))
-    // Which way its values flow shows where a function or class uses it, and is checked there.
+    // A type alone doesn't show whether it's an input or an output. That's checked where a function or class uses it.
     return this.#types.breaks(before, after, 'unknown', name)
   }
 

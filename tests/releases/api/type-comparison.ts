@@ -1,11 +1,11 @@
 /**
- * Finds what breaks a program that was written for a released type.
+ * Finds changes that break a program written for a released type.
  *
- * The compiler's assignability cannot answer that. It accepts the removal of an option, and it rejects additions: once `Cache`
- * has a new method, the old `Cache` is no longer a valid argument. So this walks both types side by side, and keeps track of
- * which way values flow. What a program passes in may get wider, what it gets out may get narrower, and nothing may go.
+ * The compiler's assignability check can't detect them. It accepts the removal of an option, and it rejects additions:
+ * once `Cache` has a new method, the old `Cache` is no longer a valid argument. So this walks both types side by side,
+ * and tracks which way values flow. Inputs may get wider, outputs may get narrower, and nothing may be removed.
  *
- * Conditional and other computed types that depend on a type parameter are not looked into.
+ * Conditional and other computed types that depend on a type parameter aren't inspected.
  */
 import ts from 'typescript'
 
@@ -14,16 +14,20 @@ export type Flow = 'in' | 'out' | 'unknown'
 
 /**
  * `compatible`: programs that were written for the old type work with the new one.
- * `covered`: besides, a later change that breaks the old type shows as a break of the new one, so the old one need not be kept.
+ * `covered`: in addition, any later change that breaks the old type also shows up as a break of the new one, so the old
+ * type doesn't need to be kept.
  */
 export type Demand = 'compatible' | 'covered'
 
 const REVERSE = { in: 'out', out: 'in', unknown: 'unknown' } as const
 
-/** Programs get these from mtaio and pass them back, so a new member breaks none. */
+/** Programs only get these types from mtaio and pass them back, so adding a member isn't a breaking change. */
 const HANDED_BACK = ['Cache', 'SyncCache', 'CacheStats', 'CacheDump', 'Requests']
 
-/** Containers of the language, and wider ones. The compiler cannot tell where they hold a released type. */
+/**
+ * Built-in container types, and the wider types of each. The compiler's own check can't compare them when they contain
+ * a released type.
+ */
 const WIDER: Record<string, string[]> = {
   Array: ['ReadonlyArray', 'Iterable'],
   ReadonlyArray: ['Iterable'],
@@ -38,21 +42,21 @@ export class TypeComparison {
   readonly #checker: ts.TypeChecker
   readonly #isReleased: (file: ts.SourceFile) => boolean
   readonly #demand: Demand
-  /** What was found for each named type. It also ends the walk at types that refer to themselves. */
+  /** The breaks found for each named type. This also stops the recursion at self-referential types. */
   readonly #known = new Map<ts.Symbol, Map<string, string[]>>()
   /** The subjects that were compared with a known flow, which is stricter than the comparison without one. */
   readonly #withFlow = new Set<string>()
   /** The compiler prints types slowly, and the walk meets the same ones again and again. */
   readonly #texts = new Map<ts.Type, string>()
 
-  /** @param isReleased - tells the released declarations from those of the language and of other libraries */
+  /** @param isReleased - distinguishes released declarations from built-in ones and those of other libraries */
   constructor(checker: ts.TypeChecker, isReleased: (file: ts.SourceFile) => boolean, demand: Demand) {
     this.#checker = checker
     this.#demand = demand
     this.#isReleased = isReleased
   }
 
-  /** Returns a sentence for each break. @param subject - what has this type, for those sentences */
+  /** Returns a message for each break. @param subject - the name that the messages use for whatever has this type */
   breaks(old: ts.Type, now: ts.Type, flow: Flow, subject: string): string[] {
     if (old === now) return []
     if (this.#demand === 'covered') {
@@ -69,18 +73,19 @@ export class TypeComparison {
     return this.#changed(old, now, subject)
   }
 
-  /** Whether a change is one that `breaks` lets pass, but after which it would overlook a break of the old type. */
+  /** Whether a change is compatible, but checking only the new type would miss a later break of the old one. */
   #guardsLess(old: ts.Type, now: ts.Type, flow: Flow): boolean {
-    // These old types guard nothing.
+    // No change can break these old types, so there's no protection to lose.
     if (flow !== 'in' && old.flags & (Any | Unknown | Void)) return false
     if (flow !== 'out' && old.flags & Never) return false
-    // Anything may follow a result of these types. An import that a report cannot resolve is `any`, too.
+    // Once a result has one of these types, any later change passes. An import that a report can't resolve is also
+    // `any`.
     if (now.flags & (Any | Unknown | Void)) return flow !== 'in'
     if (old.isUnion() || now.isUnion()) return false
     if (now.flags & Instantiable) return !(old.flags & Instantiable)
-    // The name of a type can decide which way its values are taken to flow.
+    // A type's name can determine its flow (see `flowOf`), so a rename may change how it's checked.
     if (isObject(old) && isObject(now)) return flowOf(nameOf(old), flow) !== flowOf(nameOf(now), flow)
-    // Without a flow, a type may get wider and then narrower in another way.
+    // With an unknown flow, a type could be widened in one release and narrowed differently in the next.
     return flow === 'unknown' && !(this.#isAssignable(old, now, 'in') && this.#isAssignable(old, now, 'out'))
   }
 
@@ -94,7 +99,7 @@ export class TypeComparison {
       const found = this.breaks(a, b, flow, subject)
       return found.length === 0 || (isObject(a) && isObject(b)) ? found : undefined
     }
-    // Literals are names, such as those of events: new ones may come, and old ones stay.
+    // Literals are names, such as event names. New ones may be added, but existing ones must stay.
     const required = flow === 'out' ? olds.filter(isLiteral) : olds
     const unexpected = flow === 'out' ? nows.filter((type) => !(isLiteral(type) && olds.some(isLiteral))) : []
     return [
@@ -112,7 +117,7 @@ export class TypeComparison {
     if (this.#checker.isTupleType(old)) return this.#tuples(old, now, given, subject)
     if (!isNamed) return this.#objects(old, now, given, subject)
     if (!this.#isOurs(symbol)) {
-      // `Omit<…>` and `Record<…>` are as good as an object that is written out.
+      // Aliases such as `Omit<…>` and `Record<…>` are compared like plain object types.
       return old.aliasSymbol ? this.#objects(old, now, given, subject) : this.#foreign(old, now, given, subject)
     }
 
@@ -128,7 +133,7 @@ export class TypeComparison {
     return breaks
   }
 
-  /** Tuples are the arguments of events, and entries: what mtaio hands out may get longer. */
+  /** Tuples are used for event arguments and entries. A tuple that mtaio outputs may get longer. */
   #tuples(old: ts.Type, now: ts.Type, flow: Flow, subject: string): string[] {
     if (!this.#checker.isTupleType(now)) return this.#foreign(old, now, flow, subject)
     const [before, after] = [old, now].map((type) => (type as ts.TupleTypeReference).target)
@@ -137,7 +142,9 @@ export class TypeComparison {
     return isLonger || isShorter ? this.#changed(old, now, subject) : this.#arguments(old, now, flow, subject)
   }
 
-  /** A type of the language or of another library, such as `Promise<A>`: only its arguments can have changed. */
+  /**
+   * Compares a built-in or third-party type, such as `Promise<A>`, in which only the type arguments can change.
+   */
   #foreign(old: ts.Type, now: ts.Type, flow: Flow, subject: string): string[] {
     if (old.symbol === now.symbol) return this.#arguments(old, now, flow, subject)
     if (this.#isAssignable(old, now, flow)) return []
@@ -188,7 +195,7 @@ export class TypeComparison {
     return breaks
   }
 
-  /** Each released overload needs one that does as much. */
+  /** Each released overload needs a compatible overload in the new type. */
   #signatures(olds: readonly ts.Signature[], nows: readonly ts.Signature[], flow: Flow, subject: string): string[] {
     if (flow === 'in' && olds.length === 0 && nows.length > 0) return [`${subject} must now be a function`]
     return olds.flatMap(
@@ -222,7 +229,7 @@ export class TypeComparison {
     return breaks
   }
 
-  /** Returns a name for each parameter. A rest parameter that is a tuple stands for as many as it has elements. */
+  /** Returns a name for each parameter. A rest parameter with a tuple type gets one name per element. */
   #positionsOf({ parameters }: ts.Signature): string[] {
     return parameters.flatMap((parameter) => {
       const type = this.#checker.getTypeOfSymbol(parameter)
@@ -263,7 +270,8 @@ export class TypeComparison {
 function flowOf(name: string, given: Flow): Flow {
   if (given === 'unknown') return given
   if (HANDED_BACK.includes(name)) return 'out'
-  // Also where mtaio hands options on, as to the cache that a contract tests: they end up in mtaio.
+  // Options are inputs even where mtaio passes them on, such as to a cache under contract test, because they end up
+  // back in mtaio.
   return name.endsWith('Options') ? 'in' : given
 }
 

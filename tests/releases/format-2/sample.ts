@@ -8,7 +8,7 @@ import { CENTURY, rawClient } from '../stored/case.js'
 
 export interface Recording {
   keys: StoredKey[]
-  /** Names that only a Redis Cluster has. */
+  /** Key names that are used only in Redis Cluster. */
   slotted: string[]
 }
 
@@ -26,7 +26,7 @@ const bytesCodec = {
   decode: (bytes: Uint8Array) => `${Buffer.from(bytes)}`,
 }
 
-/** By their keys: the options of the client, and the value. */
+/** The client options and the value for each key. */
 const VALUES: Record<string, [options: object, value: unknown]> = {
   bytes: [{}, Uint8Array.of(0, 255)],
   text: [{}, 'Grüße 🌍'],
@@ -89,7 +89,7 @@ async function write(open: Open): Promise<void> {
  */
 async function writeSliding(open: Open): Promise<void> {
   const cache = open({ clock: new ManualClock() })
-  // The client's time jumps when the server first tells its own.
+  // Start first, because the client's time jumps when it first learns the server's time.
   await cache.start()
   await cache.set('sliding', 1, { sliding: CENTURY, expiresAt: END })
 }
@@ -110,12 +110,12 @@ async function read(open: Open): Promise<typeof EXPECTED> {
   }
 }
 
-/** Writes the sample to an empty node, and returns what that holds then. */
+/** Writes the sample to an empty server, and returns the resulting keys. */
 export function record(): Promise<Recording> {
   return onNode(async (open, raw) => {
     await write(open)
     const keys: StoredKey[] = []
-    // The list of nodes has the port, and is no part of the format.
+    // Skip the server list, which contains the port and isn't part of the format.
     for (const key of (await raw.keys('*')).filter((name) => !name.endsWith('#//nodes')).sort()) {
       const [value, ttl] = [await raw.getBuffer(key), await raw.pttl(key)]
       keys.push({ server: 0, key, base64: value!.toString('base64'), ...(ttl > 0 && { ttl }) })

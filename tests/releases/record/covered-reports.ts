@@ -1,12 +1,12 @@
-/** Deletes the API reports of earlier releases that those of a later one cover, so that the reports do not pile up. */
+/** Deletes earlier releases' API reports once a later release's reports cover them, so that they don't pile up. */
 import { readdirSync, readFileSync, rmSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { notCovered } from '../api/breaks.js'
 import { packageOf, type Release, reportedPackages, reportOf } from '../recorded.js'
 
 /**
- * Deletes the reports of `older` that `newer` covers. A report that is not covered stays whole, with those that it imports.
- * Returns a sentence for each thing that is not covered.
+ * Deletes the reports of `older` that `newer` covers. A report that isn't fully covered is kept whole, along with the
+ * reports that it imports. Returns a message for each gap in coverage.
  */
 export function deleteCoveredReports(older: Release, newer: Release): string[] {
   const reported = reportedPackages(older)

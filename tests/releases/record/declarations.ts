@@ -16,7 +16,7 @@ const NAMES_ONLY = ['@mtaio/core/engine']
 type Declarations = Pick<RecordedApi, 'entryPoints' | 'namesOnly'>
 
 export async function recordDeclarations(commit: string, reports: string): Promise<Declarations> {
-  // Not the folder of the old build: the compiler writes no declarations for sources inside node_modules.
+  // Don't reuse the old build's folder, because the compiler doesn't emit declarations for sources inside node_modules.
   const checkout = mkdtempSync(join(tmpdir(), 'mtaio-release-'))
   try {
     await checkOut(commit, checkout)

@@ -1,4 +1,4 @@
-/** Has a release write its SQL for PostgreSQL, as users have it in their migrations. */
+/** Generates a release's PostgreSQL setup SQL, as it appears in users' migrations. */
 import type { OldBuild } from '../old-build.js'
 
 /** The tables of the blog in `tests/integrations/postgres/database.ts`, so that its tests can run the recording. */

@@ -1,11 +1,11 @@
-/** Finds the Lua scripts of a release. Its embedded nodes know them by their digests alone. */
+/** Finds a release's Lua scripts. Its embedded servers identify them only by digest. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import type { OldBuild } from '../old-build.js'
 import type { RecordedScripts } from '../recorded.js'
 
-/** Where releases have had the scripts of format 2. */
+/** The paths where releases have kept the format 2 scripts. */
 const SOURCES = ['redis/format/scripts.ts', 'record/scripts.ts']
 const DIGEST = /(?<=")[0-9a-f]{40}(?=")/g
 

@@ -1,4 +1,4 @@
-/** Has a release write every case to its embedded nodes, whose keys are copied, and to an SQLite file. */
+/** Runs a release to write every case to an SQLite file, and to its embedded servers, whose keys are then copied. */
 import { deepStrictEqual } from 'node:assert'
 import { copyFileSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
@@ -23,7 +23,8 @@ export async function recordStoredData(release: OldBuild, folder: string): Promi
     return writeDump(release.core)
   })
 
-  // Later versions are held to what the release itself reads today.
+  // Later versions must read the expected values, so first check that the release itself reads them at the current
+  // time.
   for (const [name, each] of Object.entries(CASES)) {
     const read = await withNodes(release, (ports) => replay(each, cases[name], ports, release.load))
     deepStrictEqual({ [name]: read }, { [name]: each.expected })

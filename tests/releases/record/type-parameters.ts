@@ -1,6 +1,7 @@
 /**
- * API Extractor fails on a type parameter that has the name of a member, as in `interface Queries<Client> { Client: Client }`,
- * because the compiler makes one symbol of both. No program depends on the name of a type parameter, so it gets another.
+ * API Extractor fails on a type parameter that has the same name as a member, as in
+ * `interface Queries<Client> { Client: Client }`, because the compiler merges both into one symbol. No program depends
+ * on a type parameter's name, so it's safe to rename.
  */
 import ts from 'typescript'
 

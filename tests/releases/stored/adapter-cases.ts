@@ -30,7 +30,10 @@ const pageWith = (tag: string): object => ({
   headers: { 'x-next-cache-tags': tag },
 })
 
-/** The adapters for Next.js keep an entry for at most a year. Through this, theirs outlast the tests. */
+/**
+ * The Next.js adapters keep an entry for at most a year. This wrapper removes the TTL, so recorded entries never
+ * expire.
+ */
 function withoutExpiry(cache: any): any {
   const forever = { ttl: Number.POSITIVE_INFINITY }
   const changed: Record<PropertyKey, unknown> = {

@@ -1,4 +1,4 @@
-/** What the calls of a cache leave behind: invalidations, namespaces, counters, memoized results, copies. */
+/** The data that cache operations store: invalidations, namespaces, counters, memoized results, and replicas. */
 import { CENTURY, type Load, type StoredCase } from './case.js'
 
 /** Returns the entries among `keys` that the cache has. */
@@ -24,8 +24,8 @@ const ARGUMENTS = [
 ]
 
 /**
- * Without a `namespace`, a result belongs to the source of its function. The recorder and the tests have different compilers,
- * so these are kept as text that neither rewrites.
+ * Without a `namespace`, a result's key depends on its function's source code. The recorder and the tests use different
+ * compilers, so these functions are kept in a string that neither one rewrites.
  */
 const WITHOUT_NAMESPACE = `
   async function findPost(id) { return next() }

@@ -1,12 +1,13 @@
 /**
- * A kind of stored data. A release runs `write` once, when it is recorded. Every later version runs `read` on what that left
- * on the servers. Both use the public API only. Add cases; an existing case must go on describing its old recordings.
+ * A kind of stored data. A release runs `write` once, when it's recorded. Every later version runs `read` on the data
+ * that this left on the servers. Both use only the public API. You can add cases, but an existing case must keep
+ * matching its old recordings.
  */
 import { Redis } from 'ioredis'
 import { FaultProxy } from '../../kit/faults/fault-proxy.js'
 import type { OldModule } from '../old-build.js'
 
-/** Imports an entry point, of the release or of today. */
+/** Imports an entry point from either the recorded release or the current code. */
 export type Load = (specifier: string) => Promise<OldModule>
 
 export interface StoredCase {
@@ -22,11 +23,11 @@ export interface StoredCase {
 
 export const MAX_SERVERS = 3
 
-/** A TTL that ends, but not while anyone runs these tests. */
+/** A finite TTL that won't expire while anyone runs these tests. */
 export const CENTURY = '100y'
 export const CENTURY_MS = 100 * 365 * 86_400_000
 
-/** When every release believes that it is recorded: in the past of any machine that reads the recording. */
+/** The fake time at which every release is recorded. It's in the past for any machine that reads the recording. */
 export const RECORDED_AT = Date.UTC(2025, 0, 1)
 
 /** Runs `use` with the cache of a case, over servers on loopback. */
@@ -39,7 +40,7 @@ export async function withCacheOf<R>(
   const { DistributedCache } = await load('@mtaio/distributed')
   const proxies = servers > 1 ? await Promise.all(ports.slice(0, servers).map(withFixedRunId)) : []
   const used = servers > 1 ? proxies.map(({ port }) => port) : ports.slice(0, 1)
-  // Keys are placed by the ids, so the ports may differ from those of the recording.
+  // Keys are assigned to servers by ID, so the ports may differ from those in the recording.
   const nodes = used.map((port, index) => ({ id: `server-${index}`, host: '127.0.0.1', port }))
   const cache = new DistributedCache({ nodes, defaultTtl: CENTURY, operationTimeout: 60, ...options })
   try {
@@ -51,8 +52,9 @@ export async function withCacheOf<R>(
 }
 
 /**
- * A replay stands for an upgrade of the clients while the servers keep running. With other run ids than in the recording,
- * independent servers would all seem to have restarted from old snapshots, and a cache rightly trusts none of them then.
+ * Gives a server a fixed run ID, because a replay simulates upgrading the clients while the servers keep running. If
+ * the run IDs differed from the recorded ones, all standalone servers would appear to have restarted from old
+ * snapshots, and the cache would correctly distrust them all.
  */
 async function withFixedRunId(port: number, index: number): Promise<FaultProxy> {
   const proxy = await FaultProxy.open(port)
@@ -61,7 +63,7 @@ async function withFixedRunId(port: number, index: number): Promise<FaultProxy> 
   return proxy
 }
 
-/** A plain client, which knows nothing of records. */
+/** A plain Redis client, which doesn't decode mtaio's records. */
 export function rawClient(port: number): Redis {
   return new Redis({ host: '127.0.0.1', port, enableReadyCheck: false })
 }

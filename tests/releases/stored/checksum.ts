@@ -1,4 +1,6 @@
-/** Recorded data is never edited. Its checksum shows an edit also where a read would not, as in a tombstone. */
+/**
+ * Recorded data must never be edited. The checksum detects even edits that a read would miss, such as in a tombstone.
+ */
 import { createHash } from 'node:crypto'
 import type { RecordedData } from '../recorded.js'
 

@@ -1,8 +1,8 @@
-/** The cases in an SQLite file. They share one file, and each is a cache of its own name. */
+/** Runs the cases in SQLite. They share one file, in which each case is a separately named cache. */
 import { CENTURY, type Load, type StoredCase } from './case.js'
 import { CASES } from './cases.js'
 
-/** In the folder of a release. */
+/** The file's name within a release's folder. */
 export const FILE_NAME = 'cache.db'
 
 /** The names of the cases that need no more than one server. */
@@ -12,7 +12,7 @@ export function writeToFile(name: string, path: string, load: Load): Promise<voi
   return withFileCache(name, path, load, CASES[name].write)
 }
 
-/** Reading changes the file, so `path` is that of a copy. */
+/** Reading modifies the file, so `path` must point to a copy. */
 export function readFromFile(name: string, path: string, load: Load): Promise<unknown> {
   return withFileCache(name, path, load, CASES[name].read)
 }

@@ -26,7 +26,7 @@ const PLAIN = {
   'ключ {with} spaces:and/more*': 'an unusual key',
 }
 
-/** What MessagePack alone would change. */
+/** Values that wouldn't survive a round trip through plain MessagePack. */
 const SPECIAL = {
   loneSurrogate: 'a\ud800b',
   hugeBigint: -(2n ** 200n),

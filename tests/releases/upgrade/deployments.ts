@@ -1,4 +1,4 @@
-/** Servers on which clients of an old release and of today meet. */
+/** Servers shared by clients of an old release and current clients. */
 import { CacheNode, DistributedCache } from '@mtaio/distributed'
 import { Cluster, Redis } from 'ioredis'
 import { afterAll, beforeAll, type TestContext } from 'vitest'
@@ -8,12 +8,12 @@ import { oldBuild } from '../old-build.js'
 
 export type Kind = 'one server' | 'replicas' | 'a Redis Cluster' | 'embedded nodes' | 'old embedded nodes'
 
-/** By the format that they write. */
+/** Releases, keyed by the storage format that they write. */
 export const RELEASES = { 0: '0.1', 1: '0.2' } as const
 
 export interface Deployment {
   kind: Kind
-  /** What today's clients get as `nodes`. */
+  /** The `nodes` option for current clients. */
   nodes: string[]
   /** A plain client for each node. */
   raw: (Redis | Cluster)[]
@@ -58,7 +58,7 @@ export function deploy(kind: Kind): Deployment {
 
 async function startNode(kind: Kind, index: number): Promise<{ port: number; stop(): Promise<void> }> {
   if (!kind.endsWith('embedded nodes')) return startRedisServer()
-  // The first of the old ones is upgraded already.
+  // In a deployment of old embedded servers, the first server is already upgraded.
   const Node =
     kind === 'embedded nodes' || index === 0 ? CacheNode : (await oldBuild(RELEASES[1])).distributed.CacheNode
   const node = new Node({ port: 0 })
@@ -91,17 +91,20 @@ export class Site {
     return cache
   }
 
-  /** Runs `use` with an old client, and leaves the servers as they are minutes after it has ended. */
+  /** Runs `use` with an old client, then leaves the servers as they would be minutes after that client closed. */
   async longAgo(use: (old: any) => Promise<unknown>, options: object = {}, format: 0 | 1 = 1): Promise<void> {
     const old = await this.old(options, format)
     await use(old)
-    // Its check-in has two round trips.
+    // The old client's check-in with the servers takes two round trips.
     for (let i = 0; i < 2; i++) await old.get('absent')
     await old[Symbol.asyncDispose]()
     await this.drop('//nodes', '//latest')
   }
 
-  /** Deletes keys on all nodes, as eviction and expiry do. @param suffixes - what follows the name of the cache */
+  /**
+   * Deletes keys on all servers, as eviction and expiry do.
+   * @param suffixes - the part of each key after the cache's name
+   */
   async drop(...suffixes: string[]): Promise<void> {
     for (const client of this.deployment.raw) for (const suffix of suffixes) await client.del(this.root + suffix)
   }
@@ -111,7 +114,7 @@ export class Site {
   }
 
   async keys(): Promise<string[]> {
-    // KEYS would stall a server with a million keys for so long that the clients take it for down.
+    // KEYS would stall a server with a million keys for so long that clients would consider it down.
     const keys = new Set<string>()
     for (const server of this.deployment.servers) {
       for await (const page of server.scanStream({ match: `*${this.root}*`, count: 5000 })) {
@@ -121,7 +124,7 @@ export class Site {
     return [...keys].sort()
   }
 
-  /** The keys that have format 1 or 0, but for the short-lived ones of their clients. */
+  /** Returns the keys in format 1 or 0, except for the old clients' short-lived keys. */
   async oldKeys(): Promise<string[]> {
     const found = new Set<string>()
     for (const key of await this.keys()) {

@@ -1,4 +1,6 @@
-/** One of each kind of entry and invalidation, written by any release, and what has to be read afterwards. */
+/**
+ * One of each kind of entry and invalidation, which any release can write, and the results that reads must then return.
+ */
 import { expect } from 'vitest'
 
 export const KEY = Buffer.alloc(32, 7)
@@ -47,7 +49,7 @@ export async function writeOldData(old: any): Promise<void> {
   await users.set('p:2', 2)
 }
 
-/** Changes nothing. */
+/** Checks the data without modifying it. */
 export async function expectOldData(cache: any): Promise<void> {
   const [users, admins, gone] = spacesOf(cache)
   for (const [key, value] of Object.entries(VALUES)) expect([key, await cache.get(key)]).toStrictEqual([key, value])
