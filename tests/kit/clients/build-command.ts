@@ -1,4 +1,4 @@
-/** The `mtaio` command of the sources, bundled into one file. */
+/** Bundles the `mtaio` command from source into one file. */
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { build } from 'esbuild'

@@ -1,9 +1,9 @@
-/** The package's sources as one file, for tests that run them in a process of its own. */
+/** Bundles the `distributed` package from source into one file, for tests that run it in a separate process. */
 import { fileURLToPath } from 'node:url'
 import { build } from 'esbuild'
 import { workspaceAlias } from '../../../scripts/lib/sources.mjs'
 
-/** @param entry - within `src` */
+/** @param entry - The entry point, relative to the package's `src` folder. */
 export async function buildDistributed(outfile: string, entry = 'index.ts'): Promise<void> {
   await build({
     entryPoints: [fileURLToPath(new URL(`../../../packages/distributed/src/${entry}`, import.meta.url))],

@@ -16,7 +16,7 @@ function inFile(options = {}): Pair {
   return [openFile(path, options), openFile(path, options)]
 }
 
-/** To be called at the top of a test file, for which it starts the servers. Each pair is new and empty. */
+/** Call this at the top level of a test file. It starts the servers for that file. Each pair is new and empty. */
 export function cachePairs(): Kind[] {
   const kinds: Kind[] = [
     ['in memory', (options) => alone([new TTLCache(options)])],

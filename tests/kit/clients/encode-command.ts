@@ -1,7 +1,7 @@
 import type { Command } from '../../../packages/distributed/src/redis/transport/reply.js'
 import { RespWriter } from '../../../packages/distributed/src/redis/transport/resp-writer.js'
 
-/** A writer allocates 64 kB, and a proxy encodes every command that it passes on. */
+/** Shared between calls, because each writer allocates 64 kB and a proxy encodes every command that it forwards. */
 const writer = new RespWriter()
 
 /** One command as bytes. */

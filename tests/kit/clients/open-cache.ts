@@ -10,7 +10,7 @@ export function openCache(
   return open({ nodes: nodes.map(({ port }) => ['127.0.0.1', port]), ...options })
 }
 
-/** Names the nodes by their order, so that each key has the same replicas in every run, whatever the ports are. */
+/** Derives server IDs from their order instead of their ports, so that each key has the same replicas in every run. */
 export function openCacheWithFixedIds(
   nodes: readonly { readonly port: number }[],
   options: Omit<DistributedCacheOptions, 'nodes'> = {},

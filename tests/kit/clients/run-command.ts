@@ -1,4 +1,4 @@
-/** Runs the `mtaio` command of the sources as users do: in a process of its own. */
+/** Builds the `mtaio` command from source, and runs it in a separate process as users do. */
 import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdtemp, rm } from 'node:fs/promises'
@@ -19,7 +19,7 @@ export interface Ended {
 export interface BuiltCommand {
   /** The bundled command. */
   readonly path: string
-  /** It is killed when the test ends. */
+  /** Starts the command. Its process is killed when the test ends. */
   start(words: readonly string[], env?: Environment): ChildProcess
   run(words: readonly string[], env?: Environment): Promise<Ended>
   /** Runs it with `--json`, and parses what it prints. */

@@ -1,4 +1,7 @@
-/** A `StoreCache` over a file whose store calls pass a gate first, so that a test can count, delay, reorder or fail them. */
+/**
+ * A SQLite-backed `StoreCache` whose store calls pass through a gate first, so that a test can count, delay, reorder,
+ * or fail them.
+ */
 import { setImmediate } from 'node:timers/promises'
 import { onTestFinished } from 'vitest'
 import { type CacheStore, StoreCache, type StoreCacheOptions } from '../../../packages/distributed/src/index.js'
@@ -32,7 +35,7 @@ interface GatedOptions extends Omit<StoreCacheOptions, 'store'> {
   readonly deliver?: (method: string, send: () => Promise<unknown>, subject: unknown) => Promise<unknown>
 }
 
-/** @param gate - the call goes on when its result has resolved, and fails if that rejects */
+/** @param gate - Runs before each gated call. The call waits for its result, and fails if the result rejects. */
 export function openGatedCache(
   gate?: (call: GatedCall) => unknown,
   { maxBytes, path = tempPath(), deliver = (_, send) => send(), ...options }: GatedOptions = {},

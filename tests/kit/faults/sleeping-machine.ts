@@ -1,6 +1,6 @@
 /**
- * A stand-in for a machine that is suspended: the date and the servers' time move on, and the monotonic clock does not. The whole test
- * process is that machine, so a cache that is opened after the suspend stands for a client on another one.
+ * Simulates a suspended machine: the wall clock and the servers' time advance, but the monotonic clock doesn't. This
+ * affects the whole test process, so a cache that's opened after the suspend represents a client on another machine.
  *
  * https://fly.io/docs/reference/suspend-resume/
  */

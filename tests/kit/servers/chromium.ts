@@ -1,9 +1,13 @@
-/** A browser for tests; where none is installed, tests in it do not run; on CI that is a failure. */
+/** Finds a browser for tests. If none is installed, browser tests are skipped locally and fail on CI. */
 import { existsSync } from 'node:fs'
 
 const PLACES = ['/usr/bin/chromium', '/usr/bin/chromium-browser']
 
-/** `MTAIO_CHROMIUM`, else where Debian puts it. @throws Error when there is none and `CI` is set */
+/**
+ * Returns `MTAIO_CHROMIUM` if it's set, or else the path of Debian's Chromium.
+ *
+ * @throws Error when there is none and `CI` is set
+ */
 export function findChromium(): string | undefined {
   const reported = process.env.MTAIO_CHROMIUM
   const found = reported || PLACES.find((path) => existsSync(path))

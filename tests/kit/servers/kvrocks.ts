@@ -1,4 +1,7 @@
-/** Kvrocks for tests. It is too large to install for each run, so without it a Redis server stands in, with the differences that matter. */
+/**
+ * Starts Kvrocks for tests. It's too large to install for every run, so if it's missing, a proxy in front of a Redis
+ * server simulates the differences that matter.
+ */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { type AddressInfo, connect, createServer } from 'node:net'
@@ -7,14 +10,14 @@ import { RequestReader } from '../faults/request-reader.js'
 import { answers, closeAfterTest, findProgram, freePort, startRedisServer, temporaryFolder } from './redis-server.js'
 import { until } from './redis-topologies.js'
 
-/** Kvrocks 2.14 answers GETRANGE of an absent key with nil, where Redis has an empty string. */
+/** For a missing key, GETRANGE returns nil in Kvrocks 2.14, but an empty string in Redis. */
 const GETRANGE_OR_NIL = `if redis.call('EXISTS', KEYS[1]) == 0 then return false end
 return redis.pcall('GETRANGE', KEYS[1], ARGV[1], ARGV[2])`
 
 /** What Kvrocks 2.14 says about its version. */
 const INFO = "return '# Server\\r\\nkvrocks_version:2.14.0\\r\\nredis_version:4.0.0\\r\\n'"
 
-/** Starts the `kvrocks` on the PATH, or else its stand-in. It ends with its test. */
+/** Starts `kvrocks` from the PATH, or a simulation if it isn't installed. It's stopped after the test. */
 export async function startKvrocks(): Promise<{ readonly port: number }> {
   const path = findProgram('kvrocks')
   if (path === undefined) return startStandIn()

@@ -1,6 +1,6 @@
 /**
- * Real MySQL and MariaDB servers for tests, on loopback and without passwords. Where one is not installed, tests against it do
- * not run; on CI that is a failure, so that they cannot fall silent.
+ * Starts real MySQL and MariaDB servers for tests, on loopback and without passwords. If a server isn't installed, its
+ * tests are skipped locally. On CI they fail instead, so that they can't be skipped unnoticed.
  */
 import { execFile, spawn } from 'node:child_process'
 import { createHash } from 'node:crypto'
@@ -24,7 +24,7 @@ const SOURCES = {
   mysql: { variable: 'MTAIO_MYSQLD', installs: 'mysql-8.4' },
   mariadb: { variable: 'MTAIO_MARIADBD', installs: 'mariadb-server' },
 } as const
-/** These keep a server small, and spare it the waits for the disk. A killed server still loses no commit. */
+/** Settings that keep a server small and avoid waiting for the disk. Killing the server still doesn't lose commits. */
 const SMALL: Readonly<Record<MysqlKind, Settings>> = {
   // The collation is MySQL's usual one, which conda-forge's build does not have as its default.
   mysql: {
@@ -61,14 +61,17 @@ export interface MysqlServer {
 export interface MysqlServerOptions {
   /** The binary log is on, in the format `ROW`, unless these say otherwise. */
   readonly settings?: Settings
-  /** Makes the server a replica that applies the whole log of this one, and logs it again. `stop replica` promotes it. */
+  /**
+   * Makes the new server a replica that applies the given server's whole binary log, and writes those changes to its
+   * own log. `stop replica` promotes it.
+   */
   readonly replicaOf?: MysqlServer
 }
 
 export interface RestartOptions {
-  /** `SIGTERM` shuts the server down in order. @defaultValue `SIGKILL`, which is a crash */
+  /** `SIGTERM` shuts the server down gracefully. @defaultValue `SIGKILL`, which simulates a crash */
   readonly signal?: 'SIGKILL' | 'SIGTERM'
-  /** Added to those of the first start, for this run only. */
+  /** Settings to add to the original ones, until the next restart. */
   readonly settings?: Settings
   readonly whileDown?: () => unknown
 }
@@ -77,7 +80,7 @@ export interface RestartOptions {
 export function findMysql(kind: MysqlKind): string | undefined {
   const given = process.env[SOURCES[kind].variable]
   if (given) return given
-  // A `mysqld` on the PATH is not taken, because MariaDB installs one, too.
+  // Ignore any `mysqld` on the PATH, because MariaDB also installs one.
   if (kind === 'mysql') return ['/opt/mtaio/mysql-8.4/bin/mysqld'].find(existsSync)
   return findProgram('mariadbd') ?? ['/usr/sbin/mariadbd'].find(existsSync)
 }
@@ -94,7 +97,7 @@ export function requireMysql(kind: MysqlKind): boolean {
   return false
 }
 
-/** Starts a new server and waits until it answers. One that was started within a test ends with it. */
+/** Starts a new server and waits until it responds. If it's started within a test, it's stopped after that test. */
 export async function startMysql(kind: MysqlKind, options: MysqlServerOptions = {}): Promise<MysqlServer> {
   const program = findMysql(kind)
   if (program === undefined) throw new Error(notInstalled(kind))
@@ -255,7 +258,7 @@ async function initializedData(kind: MysqlKind, program: string): Promise<string
       ])
     }
     await rename(datadir, template).catch((error: unknown) => {
-      // Another test file may have been quicker.
+      // Another test file may have created the template first.
       if (!existsSync(template)) throw error
     })
   } finally {

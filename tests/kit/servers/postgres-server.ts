@@ -1,6 +1,6 @@
 /**
- * Real PostgreSQL servers and PgBouncer for tests, on loopback and without passwords. Where none is installed, tests against one
- * do not run; on CI that is a failure, so that they cannot fall silent.
+ * Starts real PostgreSQL servers and PgBouncer for tests, on loopback and without passwords. If one isn't installed,
+ * its tests are skipped locally. On CI they fail instead, so that they can't be skipped unnoticed.
  */
 import { execFile, execFileSync, spawn } from 'node:child_process'
 import { createHash } from 'node:crypto'
@@ -36,11 +36,18 @@ export interface PostgresServerOptions {
   readonly settings?: Readonly<Record<string, string>>
   /** Makes the server a streaming standby of this one. `select pg_promote()` promotes it. */
   readonly standbyOf?: PostgresServer
-  /** The folder with the server's programs, such as that of `findPostgresMajor`. @defaultValue that of `findPostgres` */
+  /**
+   * The folder with the server's programs, such as one from `findPostgresMajor`.
+   *
+   * @defaultValue the result of `findPostgres`
+   */
   readonly programs?: string | undefined
 }
 
-/** Returns the folder with PostgreSQL's programs: `MTAIO_POSTGRES_BIN`, else that of `initdb` on the PATH, else Debian's newest. */
+/**
+ * Returns the folder with PostgreSQL's programs. Tries `MTAIO_POSTGRES_BIN`, then the folder of `initdb` on the PATH,
+ * and then Debian's newest installed version.
+ */
 export function findPostgres(): string | undefined {
   if (process.env.MTAIO_POSTGRES_BIN) return process.env.MTAIO_POSTGRES_BIN
   // The tests stop their servers with POSIX signals.
@@ -65,16 +72,19 @@ export function requirePostgres(): boolean {
   return false
 }
 
-/** The oldest major that mtaio supports, and the newest. */
+/** The oldest and newest major versions that mtaio supports. */
 type Major = 14 | 18
 
-/** Returns the folder with the programs of one major: a variable such as `MTAIO_POSTGRES_18_BIN`, else Debian's, else that of `.ci/install`. */
+/**
+ * Returns the folder with one major version's programs. Tries a variable such as `MTAIO_POSTGRES_18_BIN`, then Debian's
+ * folder, and then the one that `.ci/install` uses.
+ */
 export function findPostgresMajor(major: Major): string | undefined {
   const folders = [`${DEBIAN_FOLDER}/${major}/bin`, `${CONDA_FOLDER}/postgresql-${major}/bin`]
   return process.env[`MTAIO_POSTGRES_${major}_BIN`] || folders.find((folder) => existsSync(join(folder, 'initdb')))
 }
 
-/** The same as `requirePostgres` for tests that need one major. */
+/** Like `requirePostgres`, for tests that need a specific major version. */
 export function requirePostgresMajor(major: Major): boolean {
   if (findPostgresMajor(major) !== undefined) return true
   const text = `PostgreSQL ${major} is not installed: run \`.ci/install postgresql-${major}\`, or set MTAIO_POSTGRES_${major}_BIN`
@@ -83,14 +93,14 @@ export function requirePostgresMajor(major: Major): boolean {
   return false
 }
 
-/** The same for PgBouncer. */
+/** Like `requirePostgres`, for tests that need PgBouncer. */
 export function requirePgBouncer(): boolean {
   if (findPgBouncer() !== undefined) return true
   if (process.env.CI) throw new Error('no pgbouncer on the PATH: install it')
   return false
 }
 
-/** Starts a new server and waits until it answers. One that was started within a test ends with it. */
+/** Starts a new server and waits until it responds. If it's started within a test, it's stopped after that test. */
 export async function startPostgres(options: PostgresServerOptions = {}): Promise<PostgresServer> {
   const { settings, standbyOf, programs } = options
   const program = (name: string) => programNamed(name, programs)
@@ -124,7 +134,7 @@ export async function startPgBouncer(server: PostgresServer, users: readonly str
     'auth_type = trust',
     `auth_file = ${usersFile}`,
     'pool_mode = transaction',
-    // Each transaction gets another connection, so nothing can rely on the state of a session by luck.
+    // Rotate connections between transactions, so that code that relies on session state can't pass by luck.
     'server_round_robin = 1',
   ]
   writeFileSync(settingsFile, `${settings.join('\n')}\n`)
@@ -199,7 +209,7 @@ async function initializedData(initdb: string): Promise<string> {
   try {
     await run(initdb, ['-D', join(draft, 'data'), ...flags])
     await rename(join(draft, 'data'), template).catch((error: unknown) => {
-      // Another test file may have been quicker.
+      // Another test file may have created the template first.
       if (!existsSync(template)) throw error
     })
   } finally {
@@ -208,7 +218,7 @@ async function initializedData(initdb: string): Promise<string> {
   return template
 }
 
-/** Runs a program to its end under the account of the servers, and returns its output. */
+/** Runs a program to completion as the user that the servers run as, and returns its output. */
 async function run(program: string, args: readonly string[], input = ''): Promise<string> {
   const env = { ...process.env, PGCLIENTENCODING: 'UTF8' }
   const running = promisify(execFile)(program, args, { ...account(), cwd: tmpdir(), env })

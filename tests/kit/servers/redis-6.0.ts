@@ -1,6 +1,6 @@
-/** What Redis 6.0 lacks, the oldest server that the client supports. For `FaultProxy.refuse`. */
+/** Simulates Redis 6.0, the oldest supported server, by rejecting newer features. Use it with `FaultProxy.refuse`. */
 
-/** Commands and subcommands since 6.2 that a cache could want (from the command table of Redis 7.4). */
+/** Commands and subcommands added in 6.2 or later that a cache might use, from Redis 7.4's command table. */
 const NEWER_COMMANDS =
   'BITFIELD_RO BLMOVE BLMPOP BZMPOP COPY EVAL_RO EVALSHA_RO EXPIRETIME FAILOVER FCALL FCALL_RO FUNCTION GETDEL GETEX HEXPIRE HEXPIREAT HEXPIRETIME HPERSIST HPEXPIRE HPEXPIREAT HPEXPIRETIME HPTTL HRANDFIELD HTTL LCS LMOVE LMPOP PEXPIRETIME RESET SINTERCARD SMISMEMBER SORT_RO SPUBLISH SSUBSCRIBE SUNSUBSCRIBE WAITAOF ZDIFF ZINTER ZMPOP ZMSCORE ZRANDMEMBER ZUNION'
 const NEWER_SUBCOMMANDS = 'INFO NO-EVICT NO-TOUCH SETINFO TRACKINGINFO UNPAUSE DOCS LIST'
@@ -11,7 +11,7 @@ const newerInScripts = new RegExp(
   'i',
 )
 
-/** The error with which Redis 6.0 refuses a command; `undefined` for what it knows. */
+/** Returns the error that Redis 6.0 rejects a command with, or `undefined` if it supports the command. */
 export function refusalOfRedis60(command: readonly string[]): string | undefined {
   const [verb = '', first = '', ...options] = command.map((word) => word.toUpperCase())
   if (newer.has(verb)) return `ERR unknown command \`${verb}\``

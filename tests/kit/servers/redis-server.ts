@@ -1,6 +1,6 @@
 /**
- * Real Valkey or Redis servers for tests, in memory only, and what ends with a test. Where no server is installed, tests
- * against one do not run; on CI that is a failure, so that they cannot fall silent.
+ * Starts real in-memory Valkey or Redis servers, and cleans up resources after a test. If no server is installed, tests
+ * that need one are skipped locally. On CI they fail instead, so that they can't be skipped unnoticed.
  */
 import { type ChildProcess, spawn } from 'node:child_process'
 import { randomInt } from 'node:crypto'
@@ -24,9 +24,9 @@ export const IN_MEMORY = ['--save', '', '--appendonly', 'no'] as const
 export interface RedisServer {
   readonly port: number
   readonly process: ChildProcess
-  /** Ends it and waits until it is gone. */
+  /** Stops the server and waits for it to exit. */
   stop(): Promise<void>
-  /** SIGKILL, and waits until it is gone. */
+  /** Kills the server with SIGKILL and waits for it to exit. */
   kill(): Promise<void>
 }
 
@@ -59,20 +59,20 @@ export function requireRedis(): boolean {
 export interface RedisServerOptions {
   /** 0 (the default) takes a free one. */
   port?: number
-  /** Further arguments: settings, or a file of them first. */
+  /** Additional server arguments. A configuration file must come first. */
   args?: readonly string[]
 }
 
 /**
- * Closes something once the running test has ended, the latest first. Outside of a test, in a hook, it does nothing: what a
- * hook opened another one closes.
+ * Calls `close` after the current test, in reverse order of registration. Outside a test, such as in `beforeAll`, it
+ * does nothing, so another hook must close the resource.
  */
 export function closeAfterTest(close: () => unknown): void {
   if (TestRunner.getCurrentTest() === undefined) return
   onTestFinished(async () => void (await close()))
 }
 
-/** A folder for the files of servers. One that was made within a test is removed after it. */
+/** Creates a folder for server files. If it's created within a test, it's removed after that test. */
 export function temporaryFolder(): string {
   const folder = mkdtempSync(join(tmpdir(), 'mtaio-redis-'))
   // A server's child process may still be writing its snapshot.
@@ -80,7 +80,9 @@ export function temporaryFolder(): string {
   return folder
 }
 
-/** Starts a server on loopback and waits until it answers. One that was started within a test ends with it. */
+/**
+ * Starts a server on loopback and waits until it responds. If it's started within a test, it's stopped after that test.
+ */
 export async function startRedisServer(options: RedisServerOptions = {}): Promise<RedisServer> {
   const path = findRedisServer()
   if (path === undefined) throw new Error('there is no valkey-server or redis-server to start')
@@ -124,14 +126,18 @@ async function startOnPort(path: string, args: readonly string[], port: number):
   return { port, process: server, stop: () => end('SIGTERM'), kill: () => end('SIGKILL') }
 }
 
-/** Systems give no port of this range to a listener on port 0, such as a proxy, or to an outgoing connection. */
+/**
+ * Operating systems don't assign ports in this range to outgoing connections or to listeners on port 0, such as
+ * proxies.
+ */
 const SERVER_PORTS = { from: 12_000, to: 32_000, attempts: 100 }
-/** A client of an earlier test may still be calling one of these ports. */
+/** Ports are never reused, because a client from an earlier test may still be connecting to one. */
 const portsGiven = new Set<number>()
 
 /**
- * A free port on loopback that no other test takes while the running one lasts. If another test's server or proxy took it first, its
- * PONG would pass for that of the new server, which would then seem to fail when that test ends.
+ * Returns a free loopback port, and reserves it until the current test ends. Otherwise, another test's server or proxy
+ * could take the port first. Its PONG would be mistaken for the new server's, which would then seem to fail when that
+ * other test ends.
  */
 export async function freePort(): Promise<number> {
   for (let attempt = 1; ; attempt++) {
@@ -145,7 +151,10 @@ export async function freePort(): Promise<number> {
   }
 }
 
-/** Holds the UDP port of the same number, which keeps other test processes away and leaves the TCP port to the server. */
+/**
+ * Reserves a port among test processes by binding the UDP port with the same number. The TCP port stays free for the
+ * server.
+ */
 async function reserve(port: number): Promise<void> {
   if (portsGiven.has(port)) throw new Error(`port ${port} was used before`)
   portsGiven.add(port)
@@ -165,7 +174,10 @@ function isExecutable(path: string): boolean {
   }
 }
 
-/** Whether something on `port` answers PING within 20 ms or so; a refusal waits that long, too, so that callers may loop. */
+/**
+ * Returns whether a server on `port` responds to PING, with a 200 ms socket timeout. Waits 20 ms before returning
+ * `false`, so that callers can poll in a loop.
+ */
 export function answers(port: number): Promise<boolean> {
   return new Promise((resolve) => {
     const socket = connect(port, '127.0.0.1')

@@ -1,6 +1,7 @@
 /**
- * Servers that know of each other: a Redis Cluster, and a master with a replica under Sentinels. In memory, on loopback. Those
- * that were started within a test end with it; a hook calls `stop`.
+ * Starts multi-server topologies, in memory and on loopback: a Redis Cluster, or a master and replica monitored by
+ * Sentinels. A topology that's started within a test is stopped after that test. If a hook starts one, a hook must call
+ * `stop`.
  */
 import { rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -13,7 +14,7 @@ import { freePort, IN_MEMORY, type RedisServer, startRedisServer, temporaryFolde
 
 const PATIENCE_MS = 30_000
 const HOST = '127.0.0.1'
-/** A replica is sent the data at once, not five seconds later. */
+/** Makes a replica's sync start immediately, instead of after five seconds. */
 const SYNC_AT_ONCE = ['--repl-diskless-sync-delay', '0']
 
 export interface Topology {
@@ -30,23 +31,23 @@ export interface ClusterOptions {
   readonly replicas?: boolean
   /** Further settings of all servers. */
   readonly args?: readonly string[]
-  /** With it, servers speak TLS to each other and on the ports that they announce. `url` then names `localhost`. */
+  /** Enables TLS between the servers and on the ports that they announce. `url` then uses `localhost`. */
   readonly certificate?: Certificate
 }
 
 /** A slot on its way from one master to another. */
 export interface Migration {
-  /** Moves these keys, or else all. */
+  /** Moves the given keys, or all of the slot's keys by default. */
   moveKeys(keys?: readonly string[]): Promise<void>
   /** Moves the remaining keys, and hands the slot over. */
   finish(): Promise<void>
 }
 
 export interface ClusterTopology extends Topology {
-  /** As they were started: `replicas[i]` copies `masters[i]`, and the masters own equal ranges in their order. */
+  /** The initial roles: `replicas[i]` replicates `masters[i]`, and the masters own equal slot ranges, in order. */
   readonly masters: readonly RedisServer[]
   readonly replicas: readonly RedisServer[]
-  /** The present master of a slot, as a server that is up knows it. */
+  /** Returns a slot's current master, according to a running server. */
   ownerOf(slot: number): Promise<RedisServer>
   beginMigration(slot: number, to: RedisServer): Promise<Migration>
   moveSlot(slot: number, to: RedisServer): Promise<void>
@@ -64,7 +65,7 @@ export async function command({ port }: { readonly port: number }, ...words: (st
   return reply
 }
 
-/** By default three masters and a replica of each. The others serve on while one shard is down. */
+/** Starts three masters with one replica each by default. If one shard is down, the others keep serving. */
 export async function startRedisCluster(options: ClusterOptions = {}): Promise<ClusterTopology> {
   const { masters: count = 3, replicas: hasReplicas = true } = options
   const folder = temporaryFolder()
@@ -75,7 +76,7 @@ export async function startRedisCluster(options: ClusterOptions = {}): Promise<C
   for (const [i, master] of masters.entries()) {
     const [from, to] = [Math.floor((i * SLOT_COUNT) / count), Math.floor(((i + 1) * SLOT_COUNT) / count)]
     await command(master, 'CLUSTER', 'ADDSLOTSRANGE', from, to - 1)
-    // Epochs of their own, or they would have to agree on who is newer first.
+    // Give each master a distinct epoch, so that they don't have to resolve epoch collisions first.
     await command(master, 'CLUSTER', 'SET-CONFIG-EPOCH', i + 1)
   }
   await introduce(members)
@@ -151,11 +152,11 @@ async function startMember(folder: string, { args = [], certificate }: ClusterOp
     args: [
       ...IN_MEMORY,
       ...SYNC_AT_ONCE,
-      // A replica is sent a file, whatever else is written.
+      // A replica receives its initial sync as a file, even with persistence turned off.
       ...['--dir', folder, '--dbfilename', `${bus}.rdb`],
       ...['--cluster-enabled', 'yes', '--cluster-config-file', `${bus}.conf`, '--cluster-port', String(bus)],
       ...['--cluster-node-timeout', '2000', '--cluster-require-full-coverage', 'no'],
-      // A master that has given its last slot away stays one.
+      // Keeps a master from becoming a replica when it gives away its last slot.
       ...['--cluster-allow-replica-migration', 'no'],
       ...(certificate ? [...tlsArguments(folder, certificate, tlsPort), '--tls-cluster', 'yes'] : []),
       ...args,
@@ -174,7 +175,7 @@ function tlsArguments(folder: string, { cert, private: key }: Certificate, port:
   ]
 }
 
-/** Resolves when each knows all others. */
+/** Introduces the members to each other, and resolves once every member knows all the others. */
 async function introduce(members: readonly Member[]): Promise<void> {
   let metAt = 0
   await until(async () => {
@@ -182,7 +183,7 @@ async function introduce(members: readonly Member[]): Promise<void> {
     const strangers = members.flatMap((one, i) =>
       members.filter(({ id }) => !views[i]!.includes(id)).map((other) => [one, other]),
     )
-    // Again after a while: a handshake on a busy machine is given up.
+    // Repeat MEET periodically, because a handshake can time out on a busy machine.
     if (Date.now() - metAt > 3000) {
       for (const [one, other] of strangers)
         await command(one!, 'CLUSTER', 'MEET', HOST, other!.announcedPort, other!.bus)
@@ -205,7 +206,7 @@ async function migrate(slot: number, from: Member, to: Member, living: () => rea
     // The target takes the next epoch that it knows of. If that is not above the source's, both end up disowning the slot.
     await until(async () => (await epochOf(to, 'current')) >= (await epochOf(from, 'my')))
     for (const member of new Set([to, from, ...living()])) {
-      // Replicas refuse it, and learn it from their masters.
+      // Replicas reject this command, and learn the new owner from their masters.
       await command(member, 'CLUSTER', 'SETSLOT', slot, 'NODE', to.id).catch((error) => {
         if (member === to || member === from) throw error
       })
@@ -221,15 +222,15 @@ async function epochOf(member: Member, kind: 'my' | 'current'): Promise<number> 
 export interface SentinelTopology extends Topology {
   readonly name: string
   readonly sentinels: readonly { host: string; port: number }[]
-  /** As they were started. */
+  /** The initial master. `master` and `replica` aren't updated after a failover. */
   readonly master: RedisServer
   readonly replica: RedisServer
-  /** A planned failover, led by the last Sentinel. Resolves when all name the new master. */
+  /** Runs a planned failover, led by the last Sentinel. Resolves once all Sentinels report the new master. */
   failover(): Promise<void>
 }
 
 export interface SentinelGroupOptions {
-  /** Of master and replica. */
+  /** The password for the master and the replica. */
   readonly password?: string
   readonly sentinelPassword?: string
 }
@@ -289,7 +290,7 @@ export async function startSentinels({
     failover: async () => {
       const leader = sentinels.at(-1)!
       const old = (await facts(leader)).get('port')
-      // It is refused while there is no replica that could take over.
+      // The Sentinel rejects a failover until a replica is able to take over.
       await until(async () => (await ask(leader, 'FAILOVER')) === 'OK')
       await untilEach((each) => each.get('port') !== old)
     },
@@ -297,7 +298,7 @@ export async function startSentinels({
   }
 }
 
-/** Waits for servers, which do not report when they are ready. */
+/** Polls until the condition is true, because servers don't report when they're ready. */
 export async function until(isSo: () => Promise<boolean>): Promise<void> {
   const deadline = Date.now() + PATIENCE_MS
   while (!(await isSo())) {

@@ -18,7 +18,7 @@ import { oldBuild } from '../../releases/old-build.js'
 
 const BYSTANDERS = Array.from({ length: 20 }, (_, i) => `user:${i}`)
 
-/** Stores the bystanders, and `'old'` under the keys. */
+/** Stores `'old'` under the given keys, and under unrelated keys (the bystanders). */
 async function populate(cache: Cache<any>, keys = ['k']): Promise<void> {
   await cache.setMany(
     [...BYSTANDERS, ...keys].map((key) => [key, 'old'] as const),

@@ -27,7 +27,7 @@ const readerOf = (library: string, port: number) => `
 
 describe.runIf(requireRedis())('frozen processes with a near cache', () => {
   it('are disconnected before their buffers cause evictions, and read fresh values after resuming', async () => {
-    // A sixteenth of the default limit for subscribers, so that a sixteenth of the writes reaches it.
+    // Use 1/16 of the default buffer limit for subscribers, so that the test needs only 1/16 of the writes to reach it.
     const limits = ['--client-output-buffer-limit', 'pubsub', '2mb', '0', '0', '--maxmemory', '48mb']
     const server = await startRedisServer({ args: [...IN_MEMORY, ...limits, '--maxmemory-policy', 'allkeys-lru'] })
     const writer = openCache([server], { operationTimeout: 30 })

@@ -154,7 +154,7 @@ describe.runIf(requireRedis())('after a server misses writes from a client that 
     const heal = cutOff(0)
     const writer = open()
     await writer.deleteMany(KEYS)
-    // Its connections end, and it never gets another one.
+    // Drop the writer's connections, and keep it from reconnecting.
     for (const line of lines) line.target = 1
     for (const line of lines) line.reset()
     await writer.close()

@@ -16,7 +16,10 @@ const [library, fileLibrary] = [join(folder, 'distributed.mjs'), join(folder, 's
 beforeAll(() => Promise.all([buildDistributed(library), buildDistributed(fileLibrary, 'sqlite/index.ts')]))
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
-/** Returns what a program prints. It is not awaited at the top level, so a process that exits too early does so with code 0. */
+/**
+ * Runs a program and returns its output. The program isn't awaited at the top level, so a process that exits too early
+ * still has exit code 0.
+ */
 async function run(program: string): Promise<string> {
   const source = `
     import { DistributedCache, StoreCache } from ${JSON.stringify(library)}

@@ -50,7 +50,7 @@ describe('memoryLimit', () => {
       await weightAfter((cache) => cache.sync.getOrSet('k', () => 'v', options)),
       await weightAfter((cache) => cache.transaction((transaction) => transaction.set('k', 'v', options))),
       await weightAfter((cache) => restore(cache, dump(source))),
-      // The entry that is replaced does not count as one that shares the tags.
+      // The replaced entry doesn't count as sharing the tags with its replacement.
       await weightAfter((cache) => [1, 2].map(() => cache.sync.set('k', 'v', options))),
     ]
     expect(weights).toEqual(weights.map(() => weight))

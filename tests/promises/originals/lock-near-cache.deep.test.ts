@@ -53,7 +53,8 @@ describe.runIf(requireRedis())('locks with a near cache', () => {
 
   it('leave most other reads as near cache hits on a server without client tracking', async () => {
     const server = await startRedisServer(WITHOUT_TRACKING)
-    // The subscription, which connects last, is the faster link. So only a second round trip can make its check late.
+    // The subscription connects last and gets the faster link, so its check is only late if it takes a second round
+    // trip.
     let lot = 0
     const proxy = await FaultProxy.open(server.port, { random: () => lot })
     const cache = openCache([proxy], NEAR)
@@ -74,7 +75,7 @@ describe.runIf(requireRedis())('locks with a near cache', () => {
       }
     }
     await Promise.all(Array.from({ length: 8 }, (_, caller) => call(`k${caller}`)))
-    // Of these 80 reads, a busy machine makes some miss. With a second round trip nearly all do.
+    // A busy machine makes some of these 80 reads miss. If the check took a second round trip, nearly all would miss.
     expect(hits).toBeGreaterThan(40)
   })
 

@@ -24,7 +24,7 @@ type OpenPair = (options?: Options) => Promise<[Cache, Cache]>
 
 const PATIENT = { operationTimeout: 20 }
 const NEAR = { ...PATIENT, nearCache: true }
-/** Renewed after a second, which leaves a loaded machine almost two more. */
+/** This lock is renewed after one second, so a busy machine has almost two seconds to spare. */
 const SHORT = { ttl: '3s' }
 const REMOVED = { code: 'LOCK_LOST', message: expect.stringContaining('removed') }
 

@@ -77,7 +77,10 @@ async function countIn(cache: Namespace, keys: readonly string[]): Promise<numbe
   return [...(await eventually(() => cache.getMany(keys))).values()].filter((value) => value !== undefined).length
 }
 
-/** Twenty users are logged in, in a namespace within the root. `outage` resolves when the queues have overflowed and were delivered. */
+/**
+ * Opens two clients, and stores entries and twenty sessions. The sessions are in a child namespace. `outage` resolves
+ * once the retry queues have overflowed and then been delivered.
+ */
 async function open({ nodes, direct, fail }: Deployment, options: Partial<DistributedCacheOptions> = {}) {
   const writer = new DistributedCache<unknown>({ nodes, operationTimeout: 20, ...options })
   const reader = new DistributedCache<unknown>({ nodes: direct, operationTimeout: 20, ...options })
@@ -296,7 +299,7 @@ describe.runIf(requireRedis())('a retry queue overflow', { timeout: 240_000 }, (
     const loading = reader.getOrSet('slow', () => new Promise((resolve) => (finish = resolve)), { tags: [FLOOD[500]!] })
     await eventually(() => expect(finish).toBeDefined())
     await outage(FLOODS.tags, async () => {
-      // After this time, two clients cannot disagree on the order.
+      // Wait long enough that both clients order the next write after the invalidations.
       await new Promise((resolve) => setTimeout(resolve, 1200))
       await reader.set('later', 'new')
     })

@@ -1,4 +1,4 @@
-/** Circles in a directed graph, as strongly connected components (Tarjan, 1972). */
+/** Finds cycles in a directed graph, as strongly connected components (Tarjan, 1972). */
 
 /** Every set of two or more nodes that reach each other, and every node that points at itself. Sorted. */
 export function circlesOf(edges: ReadonlyMap<string, Iterable<string>>): string[][] {

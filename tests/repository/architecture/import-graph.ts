@@ -1,15 +1,18 @@
-/** Reads from the sources which file imports which. */
+/** Builds the import graph from the source files. */
 import { readdirSync, readFileSync, statSync } from 'node:fs'
 import { dirname, join, posix, relative, sep } from 'node:path'
 import ts from 'typescript'
 
 /** A source file as the rules see it. */
 export interface SourceFile {
-  /** From the root of the workspace, with `/`: `packages/core/src/store/slots.ts`. */
+  /** The path from the workspace root, with forward slashes, such as `packages/core/src/local/store.ts`. */
   readonly path: string
-  /** What it imports or re-exports, types included: a path of the graph, else the specifier (`node:net`, `msgpackr`). */
+  /**
+   * The file's imports and re-exports, including types. Each is a path in the graph, or else a specifier such as
+   * `node:net` or `msgpackr`.
+   */
   readonly imports: readonly string[]
-  /** Identifiers that it uses without having declared or imported them, as far as rules ask. */
+  /** Identifiers that the file uses without declaring or importing them. This is only as precise as the rules need. */
   readonly globals: ReadonlySet<string>
   /** The properties that it reads, each with the name of its object: `transport.isSlotted` for `this.transport.isSlotted`. */
   readonly members: ReadonlySet<string>
@@ -17,7 +20,7 @@ export interface SourceFile {
 
 export type Graph = ReadonlyMap<string, SourceFile>
 
-/** The graph of all sources but tests in `folders`; by default of those that ship. */
+/** Builds the graph of all non-test sources in `folders`, which defaults to the packages' source folders. */
 export function readGraph(root: string, folders = shippedFolders(root)): Graph {
   const entries = packageEntries(root)
   const paths = folders.flatMap((folder) => walk(join(root, folder)))
@@ -38,7 +41,7 @@ function shippedFolders(root: string): string[] {
   return readdirSync(join(root, 'packages')).map((name) => `packages/${name}/src`)
 }
 
-/** One file of a graph. `resolve` makes a specifier a path of the graph where it is one. */
+/** Parses one file. `resolve` converts a specifier to a path in the graph, if it refers to one. */
 export function parseSource(path: string, text: string, resolve: (specifier: string) => string): SourceFile {
   const source = ts.createSourceFile(path, text, ts.ScriptTarget.ES2022, true)
   const imports = new Set<string>()
@@ -62,7 +65,7 @@ export function parseSource(path: string, text: string, resolve: (specifier: str
   return { path, imports: [...imports], globals, members }
 }
 
-/** By `object.name`, or by `const { name } = object`. */
+/** Returns the properties that a node reads, either as `object.name` or as `const { name } = object`. */
 function membersReadBy(node: ts.Node): string[] {
   const memberOf = (object: ts.Node, name: ts.Node): string => {
     const owner = ts.isPropertyAccessExpression(object) ? object.name : object
@@ -89,7 +92,7 @@ function specifierOf(node: ts.Node): string | undefined {
   return (isImport || isRequire) && argument && ts.isStringLiteralLike(argument) ? argument.text : undefined
 }
 
-// A name in a place that gives it a meaning of its own, or that is no variable at all.
+// Whether the identifier declares a name, or isn't a variable at all, such as a property key.
 function isDeclaration(name: ts.Identifier): boolean {
   const { parent } = name
   if (ts.isPropertyAssignment(parent) || ts.isBindingElement(parent)) return parent.name === name

@@ -1,5 +1,6 @@
 /**
- * The rules of the architecture over an import graph. Each returns a sentence for each violation. See docs/contributing/architecture.md.
+ * The architecture rules, which check an import graph. Each returns one message per violation. See
+ * docs/contributing/architecture.md.
  */
 import { circlesOf } from './circles.js'
 import type { Graph, SourceFile } from './import-graph.js'
@@ -17,7 +18,10 @@ const ARROWS: Readonly<Record<string, readonly string[]>> = {
 
 const TIMERS = ['setTimeout', 'setInterval', 'setImmediate', 'queueMicrotask', 'requestIdleCallback']
 const CLOCKS = ['Date.now', 'performance.now', 'Math.random', 'crypto.getRandomValues', 'crypto.randomUUID']
-/** Each with the files that may use it: as a fallback, to throw, or only within Next.js or beside `mysql2`. `event-loop.ts` has real schedulers. */
+/**
+ * Globals that fake timers or jsdom make unusable, each with the files that may still use it: as a fallback, to throw,
+ * or only within Next.js or alongside `mysql2`. `event-loop.ts` provides real schedulers.
+ */
 const UNUSABLE_IN_TESTS: Readonly<Record<string, RegExp | undefined>> = {
   queueMicrotask: /\/express-session\.ts$/,
   'process.nextTick': undefined,
@@ -49,33 +53,36 @@ const LAYERS = [
   'builtins',
   'event-loop',
 ]
-/** Entries of the package, which may import every layer and which no layer imports. */
+/** The package's entry points. They may import any layer, but no layer may import them. */
 const ENTRIES = ['index', 'edge', 'testing', 'deprecated']
-/** The parts of distributed that are functions of their arguments. */
+/** The parts of `distributed` that must be pure functions. */
 const PURE = ['store/', 'redis/format/', 'redis/replicas/placement.ts']
 /** The layers that work over any store. */
 const STORE_INDEPENDENT = ['shared-cache', 'codec', 'store']
 const SOCKETS = /^(node:)?(net|tls|dgram|dns|http|https|http2)(\/|$)|^(ioredis|iovalkey|redis)$/
 /** The transport, and the tools that show servers to operators. */
 const KNOW_TOPOLOGIES = ['redis/transport', 'cli']
-/** Above the transport: the one file that asks whether there are hash slots, and the one that asks for the slot of a key. */
+/**
+ * Above the transport, only `CHOOSES_STRATEGY` may check whether there are hash slots, and only `KNOWS_SLOTS` may look
+ * up a key's slot.
+ */
 const CHOOSES_STRATEGY = `${DISTRIBUTED}redis/slot-strategies/choose-strategy.ts`
 const KNOWS_SLOTS = `${DISTRIBUTED}redis/slot-strategies/slots.ts`
 /** The folders that know that there's more than one record format. */
 const KNOW_OLD_FORMATS = ['redis/migrate', 'redis/negotiation', 'redis/legacy']
 /** The members of `FormatSource`. None of them tells which formats a cache holds. */
 const FORMAT_SOURCE = /\.(current|check|whenChecked|refresh|refreshNow|hasChangedSince|beforeJudging)$/
-/** The one file of core that knows a runtime: `#runtime` under the conditions of package.json. */
+/** The only runtime-specific file in core. It's imported as `#runtime`, through the conditions in package.json. */
 const NODE_ONLY = 'packages/core/src/runtime/node.ts'
 const CLOCK = 'packages/core/src/async/clock.ts'
-/** What may import earlier names: the hot path must not depend on them. */
+/** The files that may import backward-compatible aliases. The hot path must not depend on those aliases. */
 const COMPAT_USERS =
   /^packages\/core\/src\/((local\/)?compat\/|(local\/(ttl|public-sync)-cache|telemetry\/deprecated-otel|index|engine)\.ts$)/
 
-/** Each is an entry of its own. They share `core/cdc`, which knows neither of them. */
+/** Each database is a separate entry point. They share `core/cdc`, which doesn't depend on either of them. */
 const DATABASES = ['core/postgres', 'core/mysql']
 
-/** Modules that are entries of their own, and bridges to packages that the user has installed. */
+/** Modules that have their own entry points and integrate with user-installed packages, with their allowed imports. */
 const BRIDGES: Readonly<Record<string, readonly string[]>> = {
   'core/telemetry': ['@opentelemetry/api', 'prom-client', 'node:diagnostics_channel', 'node:perf_hooks'],
   'core/query-cache': [
@@ -94,13 +101,13 @@ export function packageOf(path: string): string | undefined {
   return /^packages\/([^/]+)\/src\//.exec(path)?.[1]
 }
 
-/** The module: the first folder below src, a folder of `redis`, or a file directly in src. */
+/** Returns a path's module: the first folder below `src`, a subfolder of `redis`, or a file directly in `src`. */
 export function roomOf(path: string): string {
   const [, , , first = '', second] = path.split('/')
   return (first === 'redis' ? `redis/${second}` : first).replace(/\.ts$/, '')
 }
 
-/** Every published package imports only those below it, and no package that the rules do not know. */
+/** Each published package must be listed in `ARROWS`, and may only import the mtaio packages listed for it there. */
 export const packageArrows: Rule = (graph) => [
   ...each(graph, (file, imported) => {
     const [from, to] = [packageOf(file.path)!, packageOf(imported)]
@@ -188,7 +195,10 @@ export const topology: Rule = (graph) => {
   return [...imports, ...questions]
 }
 
-/** Old formats stay behind `RecordFormat`. The Redis store constructs their `FormatSource`, and asks it nothing beyond that interface. */
+/**
+ * Old formats stay behind `RecordFormat`. The Redis store constructs their `FormatSource`, and only uses it through
+ * that interface.
+ */
 export const oldFormats: Rule = (graph) => {
   const isOutside = (path: string): boolean =>
     path.startsWith(`${DISTRIBUTED}redis/`) && !KNOW_OLD_FORMATS.includes(roomOf(path))
@@ -231,7 +241,7 @@ export const portability: Rule = (graph) =>
     ]
   })
 
-/** Code that runs in users' tests uses no scheduler that stands still there, and no global that jsdom lacks. */
+/** Code that runs in users' tests must not use schedulers that fake timers freeze, or globals that jsdom lacks. */
 export const testRunners: Rule = (graph) =>
   [...graph.values()].flatMap(({ path, globals }) => {
     if (roomOf(path) === 'cli') return []
@@ -255,7 +265,7 @@ export const fileCircles: Rule = (graph) =>
     new Map([...graph.values()].map((file) => [file.path, file.imports.filter((path) => graph.has(path))])),
   ).map((circle) => `files in a circle: ${circle.join(', ')}`)
 
-/** No folder imports itself through others: modules of all packages, and the folders within each. */
+/** Forbids import cycles between folders, both among the packages' modules and among the folders within a module. */
 export const folderCircles: Rule = (graph) => {
   const edges = new Map<string, Set<string>>()
   for (const file of graph.values()) {
@@ -276,7 +286,10 @@ function isPure(path: string): boolean {
   return PURE.some((part) => path.startsWith(DISTRIBUTED + part))
 }
 
-/** Where two files part ways: the two names, side by side, that an arrow between folders runs between. */
+/**
+ * Returns the folder-level edge for an import: both paths, cut off after the first segment in which they differ. Files
+ * in the same folder have no such edge.
+ */
 function branches(from: string, to: string): [string, string][] {
   const [left, right] = [from.split('/'), to.split('/')]
   let depth = 0

@@ -12,13 +12,13 @@ type Alias = Record<string, string>
 /** The libraries that both the packages and the snippets import. They stay outside of all bundles, so that each is loaded once. */
 const PEERS = ['@opentelemetry/api', 'express-session', 'prom-client']
 
-/** The options of esbuild for a module that Node runs. */
+/** The esbuild options for an ES module that runs in Node.js. */
 export const FOR_NODE = {
   bundle: true,
   platform: 'node',
   target: 'node20',
   format: 'esm',
-  // Packages in CommonJS that are bundled into a module ask for it.
+  // CommonJS packages need `require` when they're bundled into an ES module.
   banner: {
     js: `import { createRequire as createRequireOfSnippet } from 'node:module'
 const require = createRequireOfSnippet(import.meta.url)`,
@@ -59,7 +59,10 @@ async function bundle(root: string, alias: Alias): Promise<Map<string, string>> 
   ])
 }
 
-/** Returns a folder that is named by the content of the files. Test files that run at the same time never see half of it. */
+/**
+ * Writes the files to a folder named after their content hash, and returns its path. Concurrent test files never see a
+ * partially written folder.
+ */
 async function keep(files: readonly OutputFile[], cache: string): Promise<string> {
   const hash = createHash('sha256').update(files.map((file) => file.path + file.hash).join())
   const folder = join(cache, hash.digest('hex').slice(0, 16))

@@ -42,7 +42,7 @@ describe.runIf(KINDS.includes('Redis'))('the guide to migrating from a Redis cli
     return () => redis.disconnect()
   })
 
-  /** Returns the TTL that an entry began with, so that the time that has passed since does not count. */
+  /** Maps a remaining TTL back to the entry's initial TTL, so that elapsed time doesn't affect comparisons. */
   const initial = (left: number) => TTLS.find((ttl) => left <= ttl + 1) ?? left
 
   async function entryOfClient(key: string) {

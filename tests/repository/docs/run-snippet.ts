@@ -9,7 +9,7 @@ import { bundledSources, FOR_NODE } from './bundled-sources.js'
 import type { Snippet } from './snippets.js'
 
 const SECONDS = 20
-// Long enough for what a snippet left running; a node or a client that it did not close must not hold up the tests.
+// Gives a snippet's background work time to finish, without letting an unclosed server or client hold up the tests.
 const GRACE_MS = 2000
 
 const STARTER = `
@@ -17,7 +17,10 @@ await import('./snippet.mjs')
 setTimeout(() => process.exit(), ${GRACE_MS}).unref()
 `
 
-/** How it ended: `ok` unless it threw, rejected, or did not come to its end within 20 s. `output` is all it printed. */
+/**
+ * Runs a snippet. The result is `ok` unless it threw, rejected, or didn't finish within 20 s. `output` is everything
+ * that it printed.
+ */
 export async function runSnippet(
   root: string,
   { page, line, setup, code }: Snippet,

@@ -1,6 +1,6 @@
 /**
- * The nodes that a snippet uses. Pages show the ports 5000 to 5002; here they are replaced by free ports, because other
- * programs may use these.
+ * Provides the servers that a snippet uses. The docs show ports 5000 to 5002, which other programs may be using, so
+ * they're replaced with free ports.
  */
 import { CacheNode } from '@mtaio/distributed/node'
 import type { Snippet } from './snippets.js'
@@ -9,8 +9,8 @@ const PORTS = ['5000', '5001', '5002']
 const SHOWN = new RegExp(`(?<=[:,] ?)(${PORTS.join('|')})\\b`, 'g')
 
 /**
- * Runs `work` with the snippet as it works here. One that talks to a cluster finds three empty embedded nodes, unless it
- * starts nodes of its own: those find the ports free.
+ * Calls `work` with the snippet, after replacing its ports. A snippet that connects to servers gets three empty
+ * embedded ones. If it starts its own servers, the ports are left free for them instead.
  */
 export async function withNodes<T>(snippet: Snippet, work: (snippet: Snippet) => Promise<T>): Promise<T> {
   const text = snippet.setup + snippet.code

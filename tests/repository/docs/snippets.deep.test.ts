@@ -1,5 +1,5 @@
 /**
- * Every snippet of the READMEs and of docs/ compiles and runs. Snippets that use a cluster get one of embedded nodes.
+ * Checks that every snippet in the READMEs and docs/ compiles and runs. Snippets that need servers get embedded ones.
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'

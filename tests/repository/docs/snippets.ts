@@ -8,11 +8,11 @@
  */
 
 export interface Snippet {
-  /** The page, as it was named to `snippetsOf`. */
+  /** The page name that was passed to `snippetsOf`. */
   readonly page: string
-  /** The page's line, from 1, that the code's first line stands on. */
+  /** The one-based line number at which the code starts on the page. */
   readonly line: number
-  /** What is put in front of the code, each line of it ended; empty for most. */
+  /** Code to prepend to the snippet, with a newline after every line. It's usually empty. */
   readonly setup: string
   readonly code: string
   readonly runs: boolean
@@ -21,7 +21,7 @@ export interface Snippet {
 const FENCE = /^(?<indent> *)(?<ticks>`{3,})(?<info>.*)$/
 const TYPESCRIPT = /^ts( |$)/
 
-/** Every snippet of a page, in its order. Throws for a fence that never ends and for marks that mean nothing here. */
+/** Returns a page's snippets in order. Throws if a fence is never closed or has an unknown mark. */
 export function snippetsOf(page: string, markdown: string): Snippet[] {
   const lines = markdown.split(/\r?\n/)
   const snippets: Snippet[] = []
@@ -49,7 +49,7 @@ export function snippetsOf(page: string, markdown: string): Snippet[] {
   return snippets
 }
 
-// The comment that ends on the last line above the fence that is not empty, if it is one for us.
+// Returns the code in the `<!-- snippet … -->` comment above a fence, if any. Only blank lines may separate them.
 function setupAbove(lines: readonly string[], above: number): string {
   let last = above
   while (last >= 0 && lines[last]!.trim() === '') last--

@@ -65,14 +65,14 @@ it.runIf(requireRedis() && findProgram('curl'))('the tutorial runs as shown, in 
     expect(await run('curl localhost:3001/cart/1,2')).toContain(`Teapot ${price + 14}, Cup ${price} `)
   }
 
-  // A deployment: fetch keeps its connection alive, which must not delay the exit.
+  // Simulate a deployment. `fetch` keeps its connection alive, which must not delay the exit.
   await (await fetch(withOwnPorts('http://localhost:3001/cart/1,2'))).text()
   shops.get('3001')!.kill('SIGTERM')
   await once(shops.get('3001')!, 'exit')
   await run('CACHE_URL=redis://localhost:6379 PORT=3001 node app.mts &')
   expect(await run('curl localhost:3001/cart/1,2')).toMatch(/^Teapot 18, Cup 4 /)
 
-  // The page ends by promising that the shop outlives its cache.
+  // The page ends by promising that the shop keeps working when its cache is down.
   await redis.stop()
   expect(await run('curl localhost:3002/cart/1,2')).toMatch(/^Teapot 18, Cup 4 /)
   expect(await put('3002', 2, 6)).toBe('saved\n')

@@ -21,7 +21,7 @@ export function typeCheck(
     noUncheckedIndexedAccess: true,
     ...more,
   }
-  // Beside the frameworks that pages show; none of these files exists.
+  // These virtual files are placed in the folder where the frameworks that the docs use are installed.
   const files = new Map(
     snippets.map((snippet, index) => [
       join(root, 'tests/integrations/frameworks', `snippet-${index}.ts`).replaceAll('\\', '/'),
@@ -49,7 +49,7 @@ export function typeCheck(
   return complaints
 }
 
-// Without an export it would be a script: names of its own global, no await at the top.
+// Without an export, the snippet would be a script, which has global declarations and can't use top-level `await`.
 function asModule({ setup, code }: Snippet): string {
   return `${setup}${code}export {}\n`
 }

@@ -34,7 +34,10 @@ const BROKEN: Record<string, { compiler: RegExp; run?: RegExp }> = {
 /** That release compiled its examples without `noUncheckedIndexedAccess`. */
 const UNCHECKED_INDEX = /TS2532/
 
-/** One example takes port 1 for a server that is down. It gets the port of a node that `withNodes` has stopped, as it does where code names `new CacheNode`. */
+/**
+ * One example uses port 1 for a server that's down. This gives it the port of a stopped server instead: `withNodes`
+ * stops its servers if the code mentions `new CacheNode`.
+ */
 function withOwnPorts(code: string): string {
   return code.replace("'127.0.0.1:1'", "'127.0.0.1:5000' /* new CacheNode */")
 }

@@ -1,4 +1,4 @@
-/** What a library exports, its types written by the compiler. */
+/** Exports that a library might have, whose type declarations the compiler has to generate. */
 import { TTLCache } from '@mtaio/core'
 import { createCacheHandler } from '@mtaio/core/next'
 import { withCache } from '@mtaio/decorators'

@@ -1,10 +1,10 @@
-/** Reads from an example what it should print: `// → text` in its comments, in order; `…` matches anything. */
+/** Extracts an example's expected output from its `// → text` comments, in order. `…` matches anything. */
 
 export function promisesOf(code: string): string[] {
   return [...code.matchAll(/\/\/ → (.*)$/gm)].map(([, text]) => text!)
 }
 
-/** Whether `lines` are what was promised: all of it, and nothing else. */
+/** Whether `lines` match the expected output, with no missing or extra lines. */
 export function keeps(lines: readonly string[], promises: readonly string[]): boolean {
   const isKept = (promise: string, line: string) => {
     const [start, end] = promise.split('…')

@@ -7,7 +7,7 @@ import { expect, it } from 'vitest'
 
 const root = fileURLToPath(new URL('../../../', import.meta.url))
 
-/** tsconfig.tests.json leaves the second kind to this test. */
+/** Matches the examples and the type tests. tsconfig.tests.json leaves the type tests for this test to check. */
 const PATH_FOR_USERS = /^examples\/|types\.test\.ts$/
 const STATES_TYPES = /expectTypeOf[(<]|^\s*\/\/ @ts-expect-error/m
 

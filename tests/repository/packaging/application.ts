@@ -15,7 +15,7 @@ export const packages = readPackages(root)
 /** The scope by which a program imports: `@mtaio/core`, or `mtaio/core`. */
 type Scope = '@mtaio' | 'mtaio'
 
-/** Without what `npm run` has added to the environment, through which the checkout's programs would be found. */
+/** The environment without `npm run`'s additions, which would make the checkout's programs available. */
 const env = {
   ...Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^(npm_(?!config_)|NODE_PATH$)/.test(name))),
   PATH: (process.env.PATH ?? '')

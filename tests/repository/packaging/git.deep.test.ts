@@ -14,7 +14,7 @@ import {
   temporaryFolder,
 } from './application.js'
 
-/** Users have another version than the one that package.json pins. */
+/** Users may have a different pnpm version from the one that package.json pins. */
 const OTHER_PNPM = 'pnpm@10.34.7'
 
 /** Commits the files as they are now to a new repository, so that neither history nor a clean checkout is needed. */

@@ -24,7 +24,7 @@ let registry: LocalRegistry
 
 beforeAll(async () => {
   registry = await startRegistry(folder)
-  // This file takes the place of the developer's own, so that no token for a real registry is at hand.
+  // This file replaces the developer's `.npmrc`, so that its tokens for real registries aren't available.
   const npmrc = join(folder, 'npmrc')
   writeFileSync(npmrc, `@mtaio:registry=${registry.url}\n${registry.url.replace('http:', '')}:_authToken=anybody\n`)
   const settings = [
@@ -59,7 +59,8 @@ it.each(packages)('$manifest.name depends only on mtaio packages of the same ver
   expect(peers.filter(([name, range]) => name.startsWith('@mtaio/') && range !== version)).toEqual([])
 })
 
-// Each has an empty cache: an earlier run may have published other code under the same version and port.
+// Each package manager gets an empty cache, because an earlier run may have published different code with the same
+// version and port.
 it.each([
   ['npm', (cache: string) => ['npm', 'install', '--no-audit', '--cache', cache]],
   ['pnpm', (cache: string) => ['npx', '-y', pnpm, 'add', '--store-dir', cache, `--config.cache-dir=${cache}`]],

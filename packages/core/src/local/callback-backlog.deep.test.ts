@@ -1,4 +1,4 @@
-/** Programs that cause more callbacks than one turn of the event loop runs. */
+/** Tests programs that trigger more callbacks than the cache runs in one event loop turn. */
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { runWithCore, runWithCoreFor } from '../../test-support/core-process.js'
 import { TTLCache } from '../index.js'

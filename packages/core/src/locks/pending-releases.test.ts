@@ -66,7 +66,8 @@ it.each([
     const pauses = attempts.map(({ at }, index) => (attempts[index + 1]?.at ?? clock.now()) - at)
     expect(Math.max(...pauses)).toBeLessThanOrEqual(2250)
 
-    // A slow server needs the full timeout. Before that attempt, a script needs a moment with no command in flight so that it can exit.
+    // Some attempts get the full timeout, which a slow server needs. Each must follow a moment with no command in
+    // flight, so that a script has a chance to exit.
     const full = attempts.filter(({ at, timeout }) => at > 5000 && timeout === 15_000)
     expect(full).toHaveLength(3)
     for (const { at } of full)

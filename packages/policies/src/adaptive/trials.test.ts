@@ -97,7 +97,7 @@ describe("scoring the adaptive policy's settings", () => {
     expect(after(10_000, 0, 10, scores)).toBe(0)
   })
 
-  it('requires a larger lead before switching to a setting that moves more entries', () => {
+  it('switches to a similar setting for a small gain in hits, but not to a very different one', () => {
     const near = new Scores([setting(0.1), setting(0.11)], 10_000)
     const far = new Scores([setting(0.1), setting(0.9)], 10_000)
     expect(after(10_000, 4, 0, near)).toBe(1)

@@ -62,7 +62,7 @@ describe.runIf(requireRedis())('during an outage of the only server', () => {
     await firstAnswer(() => a.set('k', 'old', { tags: ['t'] }))
     await cut()
     await Promise.allSettled([a.delete('k'), a.deleteByTag('t')])
-    // By then the clocks of two clients cannot disagree on the order.
+    // Let enough time pass that both clients' clocks order the next write after the deletes.
     await expect(a.with({ timeout: 0.1 }).get('k')).rejects.toThrow()
     await new Promise((resolve) => setTimeout(resolve, 200))
     await b.set('k', 'new', { tags: ['t'] })

@@ -10,7 +10,7 @@ export interface Options {
 
 export interface Clients {
   readonly cache: Cache
-  /** Another process on the same entries; in memory, the cache itself. */
+  /** A second client of the same entries, like another process. For an in-memory cache, it's `cache` itself. */
   readonly other: Cache
   /** Waits for a promise that depends on the cache's timers. */
   finish<R>(waiting: Promise<R>): Promise<R>

@@ -113,7 +113,7 @@ export function testOutdatedLoads(open: Open): void {
       "reuses that load's %s if another process invalidated an unrelated tag",
       async (_what, outcome) => {
         const { first, second, isShared } = await race('unrelated', outcome)
-        // Within one process, a load that stores nothing counts as having any tag.
+        // Within one process, a load that stores nothing is treated as matching every tag.
         expect(isShared ? [first] : [first, 'new']).toContain(second)
       },
     )

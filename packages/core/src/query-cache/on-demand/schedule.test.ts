@@ -171,7 +171,7 @@ describe('clock jump detection', () => {
   })
 })
 
-it('allows a hit exactly when a successful, still valid poll started within the last 1.5 intervals', () => {
+it('allows hits for 1.5 intervals from the start of a successful poll, unless a later event invalidates it', () => {
   const draw = seededRandom(SEED)
   const answers = { hits: 0, refusals: 0 }
   /** Start times of the polls that are still valid, on the wall clock, which keeps running while the machine is suspended. */

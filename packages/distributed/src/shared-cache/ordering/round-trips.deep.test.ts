@@ -193,7 +193,7 @@ describe('a session under concurrent requests', () => {
     expect(await writesFor(10_000, 10_200)).toBe(1)
   })
 
-  it("has pending saves merged into a save that's retrying after conflicts with another process", async () => {
+  it('gets the latest value with no extra write if it is saved again during conflict retries', async () => {
     const path = tempPath()
     const other = openGatedCache(() => undefined, { path }).cache.namespace('session')
     const session = JSON.stringify({ cookie: cookie() })
