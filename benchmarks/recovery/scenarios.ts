@@ -25,7 +25,7 @@ export const ROOT = 'mtaio'
 const CUT = { what: 'cut' } as const
 
 export const SCENARIOS = {
-  refill: {
+  resync: {
     title: 'resync',
     servers: 2,
     isFlooded: false,

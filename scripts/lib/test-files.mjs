@@ -22,8 +22,9 @@ const NEEDS_OWN_PROCESS = [
 ]
 
 /**
- * The paths of deep tests that stay on the Node which has started the run, the oldest supported one in CI. `AsyncLocalStorage` is
- * another mechanism from Node 24 on, and later versions load modules that Node 20 refuses.
+ * Matches the deep tests that stay on the Node.js version that started the run, which in CI is the oldest supported
+ * one. `AsyncLocalStorage` works differently in Node.js 24 and later, and newer versions load modules that Node.js 20
+ * rejects.
  */
 const NEEDS_OLDEST_NODE = /scope|\/runtimes\/|\/packaging\/|sqlite\/drivers/
 

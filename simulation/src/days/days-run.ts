@@ -144,19 +144,19 @@ export class DaysRun implements Run {
   async #maintain({ steps }: Maintenance): Promise<void> {
     await this.#settle()
     await this.#visit({ calls: WRITE_BYSTANDERS, end: 'closes' })
-    // Young entries get the benefit of some doubts.
+    // Let the entries age, because some staleness checks exempt recent records.
     await this.#sleep(MINUTE)
     for (const step of steps) await ('list' in step ? this.#resize(step) : this.#restart(step))
     await this.#dismiss('closes')
   }
 
-  async #restart({ fault, job, refill }: Restart): Promise<void> {
-    await (refill === 'the application runs' ? this.#runApplication(1) : this.#dismiss('closes'))
+  async #restart({ fault, job, resync }: Restart): Promise<void> {
+    await (resync === 'the application runs' ? this.#runApplication(1) : this.#dismiss('closes'))
     await this.#beginAndWait(fault)
     await this.#visit(job)
     await this.#sleep(fault.lasts)
     this.#end(fault)
-    await (refill === 'a script repairs' ? this.#runRepairScript() : this.#runApplication(SETTLING))
+    await (resync === 'a script repairs' ? this.#runRepairScript() : this.#runApplication(SETTLING))
     this.#expectAllCopies()
   }
 

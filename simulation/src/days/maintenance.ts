@@ -13,7 +13,7 @@ export interface Restart {
    * What resyncs the server before the next one stops. An application that starts has never seen the server's earlier
    * run.
    */
-  readonly refill: 'a script repairs' | 'the application runs' | 'the application starts'
+  readonly resync: 'a script repairs' | 'the application runs' | 'the application starts'
 }
 
 /** All processes get another list, a job runs, and a script calls `repair()`. */
@@ -65,13 +65,13 @@ export function drawMaintenance(
   // A replacement takes the id of the dead server, so clients see a long outage after which that server is empty.
   const isReplaced = work === 'replace'
   const kind = isReplaced || random.chance(0.5) ? 'restarts empty' : 'restarts from a snapshot'
-  const refill = random.pick([
+  const resync = random.pick([
     'a script repairs',
     isReplaced ? 'the application starts' : 'the application runs',
   ] as const)
   const drawOutage = (): number => (isReplaced ? 6 * MINUTE : random.pick([0, 0, 2000, 40_000]))
   return {
     after,
-    steps: servers.map((each) => ({ fault: { kind, servers: [each], lasts: drawOutage() }, job: drawJob(), refill })),
+    steps: servers.map((each) => ({ fault: { kind, servers: [each], lasts: drawOutage() }, job: drawJob(), resync })),
   }
 }

@@ -118,7 +118,8 @@ describe.runIf(requireRedis())('a process', () => {
         for (let i = 0; i < 9; i++) await null
       }
       const calls = [cache.set('copy', 'new'), cache.delete('deleted'), cache.increment('counter'), cache.set('n1', 'new')]
-      // These are more than the outage queue holds, whose overflow would discard the counter. The last ones go through that queue.
+      // The retry queue can't hold this many writes, and an overflow would discard the counter. The last ones go
+      // through that queue.
       for (let i = 0; i < 32_000; i++) cache.set('refused' + i, 1).catch(() => {})
       calls.push(cache.set('last', 'new'))
       console.log(accepted > 30_000, ...(await Promise.all(calls.map((call) => call.catch((error) => error.code)))))
