@@ -19,15 +19,15 @@ concurrency:
 jobs:
   quick:
     name: Types, lint and quick tests (Node ${{ matrix.node }})
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 20
     strategy:
       fail-fast: false
       matrix:
         node: [20, 22, 24, 26]
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
         with:
           node-version: ${{ matrix.node }}
       # GitHub sets CI, which makes a test fail if its server is missing.
@@ -46,10 +46,10 @@ jobs:
       run:
         working-directory: path with spaces
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v6
         with:
           path: path with spaces
-      - uses: actions/setup-node@v4
+      - uses: actions/setup-node@v6
         with:
           node-version: 22
       - run: npm run demo
@@ -62,23 +62,23 @@ jobs:
 
   deep:
     name: Everything, with real servers and a browser (${{ matrix.part }})
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 40
     strategy:
       fail-fast: false
       matrix:
         part: [checks, 1/4, 2/4, 3/4, 4/4]
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v6
         with:
           # Tests of upgrades build earlier releases from the history.
           fetch-depth: 0
-      - uses: actions/setup-node@v4
+      - uses: actions/setup-node@v6
         with:
           # The oldest supported version. Most deep files run on Node 24 all the same.
           node-version: 20
       # .ci/install takes PostgreSQL 14 and 18, and MySQL, from conda-forge.
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
       # The tests of a full disk mount a small one in a user namespace. Ubuntu forbids that by default, and they would be skipped.
       - run: sudo sysctl --ignore --write kernel.apparmor_restrict_unprivileged_userns=0
       - run: .ci/run --part ${{ matrix.part }}

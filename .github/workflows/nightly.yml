@@ -18,19 +18,19 @@ jobs:
 
   latest:
     name: Integration tests with the newest library versions
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 40
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v6
         with:
           # Some tests build earlier releases from the history.
           fetch-depth: 0
           # This job runs packages that no lockfile pins.
           persist-credentials: false
-      - uses: actions/setup-node@v4
+      - uses: actions/setup-node@v6
         with:
           # New library versions often drop older Node.js versions.
           node-version: 24
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
       - run: .ci/install redis-server postgresql pgbouncer mysql-8.4 mariadb-server
       - run: npm run test:latest
