@@ -9,6 +9,8 @@ import { describeMachine } from './machine.js'
 
 export interface Environment {
   readonly command: string
+  /** The version in mtaio's manifests. Between two releases, that's the earlier one. */
+  readonly mtaio: string
   readonly commit: string
   readonly date: string
   readonly machine: string
@@ -53,6 +55,7 @@ function environmentOf(name: string, { packages = [], versions, usesRedis = true
   const args = process.argv.slice(2).map((word) => (word.includes(' ') ? `'${word}'` : word))
   return {
     command: ['npm run bench --', name, ...args].join(' '),
+    mtaio: packageVersion('@mtaio/core'),
     commit: execFileSync('git', ['describe', '--always', '--dirty'], { cwd: FOLDER, encoding: 'utf8' }).trim(),
     date: new Date().toISOString().slice(0, 10),
     machine: describeMachine(),
