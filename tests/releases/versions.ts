@@ -11,6 +11,7 @@ export const COMMITS = {
   '1.6.0': 'd787e32',
   '1.7.0': '326dd0c',
   '1.8.0': '571a9b1',
+  '1.9.0': '60e574e',
 } as const
 
 export type ReleaseVersion = keyof typeof COMMITS
