@@ -15,6 +15,8 @@ const NEEDS_OWN_PROCESS = [
   /process\.(env|chdir|on|once)\b/,
   // A warning of each kind is emitted once per process.
   /emitWarning|'warn(ing)?'/,
+  // The caches of other files would refresh the cached time.
+  /\bcoarse\[/,
   // Garbage of other files would count.
   MEASURES_GARBAGE,
   // The first starts another Node, and the second registers its cleanup when it is imported.
