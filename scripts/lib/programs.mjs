@@ -53,6 +53,12 @@ const PROGRAMS = [
     isInstalled: () => isOnPath('nutcracker') || existsSync('/usr/sbin/nutcracker'),
     isDeep: true,
   },
+  {
+    tests: 'tests of the alerts and the Grafana dashboard',
+    debianPackage: 'promtool',
+    isInstalled: () => isOnPath('promtool'),
+    isDeep: true,
+  },
 ]
 
 /**
