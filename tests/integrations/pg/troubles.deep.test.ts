@@ -168,25 +168,32 @@ describe.runIf(HAS_POSTGRES)('cacheQueries falls back to the database', () => {
     await hanging
   })
 
-  it('after a database crash that may have lost a commit, and keeps unrelated entries', async () => {
-    const server = await startPostgres({ settings: { synchronous_commit: 'off', wal_writer_delay: '10s' } })
+  it('after a database crash that lost a commit, and keeps unrelated entries', async () => {
+    // With these settings, only the WAL writer saves a commit.
+    const settings = { synchronous_commit: 'off', autovacuum: 'off', bgwriter_lru_maxpages: '0' }
+    const server = await startPostgres({ settings })
     const database = await openDatabase(server)
     const polls = openPool(database.url)
     const follower = { ...BY_SYNC, query: (text: string, values: string[]) => polls.query(text, values) }
     const { db, cache, warm, value } = await openCached(database, { follower })
     await server.psql('checkpoint')
     await cache.set('bystander', 1)
-    await database.query(RENAME)
-    await db.sync()
-    await warm(NAME)
-
-    // The server restarts all its processes when one of them is killed.
-    process.kill(await database.value('select pg_backend_pid()'), 'SIGKILL')
+    const walWriter = Number(await server.psql("select pid from pg_stat_activity where backend_type = 'walwriter'"))
+    process.kill(walWriter, 'SIGSTOP')
+    try {
+      await database.query(RENAME)
+      await db.sync()
+      await warm(NAME)
+      expect(await value(NAME)).toBe('Augusta')
+    } finally {
+      // The server restarts all its processes when one of them is killed.
+      process.kill(walWriter, 'SIGKILL')
+    }
     await eventually(() => server.psql('select pg_last_wal_replay_lsn() is not null').catch(String)).toBe('t')
     await eventually(() => db.sync().then(() => 'polled', String)).toBe('polled')
-    const truth = await server.psql(NAME, database.name)
+    expect(await server.psql(NAME, database.name), 'the crash must lose the rename').toBe('Ada')
     await eventually(() => warm(NAME).catch(String)).toBe('hit')
-    expect([await value(NAME), await cache.get('bystander')]).toEqual([truth, 1])
+    expect([await value(NAME), await cache.get('bystander')]).toEqual(['Ada', 1])
   })
 
   it('after the pool fails over to another server, until the follower does too', async () => {

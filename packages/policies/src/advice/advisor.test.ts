@@ -41,7 +41,7 @@ describe('Advisor', () => {
     }
   })
 
-  it('keeps at least 90% of estimates within their error margin when only some keys are sampled', () => {
+  it('keeps at least 95% of estimates within their error margin when only some keys are sampled', () => {
     const capacity = 6000
     let [within, all] = [0, 0]
     for (const key of [zipf(20 * capacity), (at: number) => at % (3 * capacity)].slice(0, cases(2))) {
@@ -59,7 +59,7 @@ describe('Advisor', () => {
         expect(error).toBeLessThan(0.05)
       }
     }
-    expect(within / all).toBeGreaterThanOrEqual(0.9)
+    expect(within / all).toBeGreaterThanOrEqual(0.95)
   })
 
   it('recommends a better policy, and summarizes the effect of doubling the size', () => {
