@@ -18,6 +18,8 @@ export interface MetricDefinition {
   readonly description: string
   /** The attribute that splits this metric into several series, in addition to `cache.name`. */
   readonly attribute?: string
+  /** How `prom-client` combines the values of a Node.js cluster's workers. @defaultValue 'sum' */
+  readonly aggregator?: 'average'
   /** Returns one reading, or one for each value of the attribute. */
   read(stats: Stats): number | Readonly<Record<string, number>>
 }
@@ -49,7 +51,8 @@ export const METRICS: readonly MetricDefinition[] = [
     name: 'cache.mismatches',
     kind: 'counter',
     description: 'Stale entries that verifyHits has found.',
-    read: ({ mismatches = Number.NaN }) => mismatches,
+    // Report 0 before the first check, because Prometheus sees no increase in a series that starts at 1.
+    read: ({ mismatches = 0 }) => mismatches,
   },
   {
     name: 'cache.writes',
@@ -87,6 +90,7 @@ export const METRICS: readonly MetricDefinition[] = [
     kind: 'gauge',
     description: '1 for a node that answers, else 0.',
     attribute: 'cache.node',
+    aggregator: 'average',
     read: (stats) => ofNodes(stats, 'up'),
   },
   {

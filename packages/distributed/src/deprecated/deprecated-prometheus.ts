@@ -17,7 +17,10 @@ export function collectCaches(
   options: CollectCachesOptions = {},
 ): () => void {
   const stopCommon = collectAnyCaches(caches, options)
-  const stopEarlier = collect(options.registry ?? register, DEPRECATED_METRICS, caches)
+  const registry = options.registry ?? register
+  const stopEarlier = collect(registry, DEPRECATED_METRICS, caches)
+  // By default, prom-client would add up the percentiles of a Node.js cluster's workers.
+  Object.assign(registry.getSingleMetric('cache_node_latency_seconds')!, { aggregator: 'max' })
   return () => {
     stopCommon()
     stopEarlier()
