@@ -1,6 +1,6 @@
 /**
  * With `inheritTags`, invalidates parent entries when a memoized result that they depend on changes. A parent entry (a
- * "page" in the code) is any entry whose loader calls a `withCache` function. It's linked to the result (a "part") by
+ * "page" in the code) is any entry whose loader calls a memoized function. It's linked to the result (a "part") by
  * internal tags, as described in core's `part-tags.ts`.
  */
 import type { Cache } from '@mtaio/core'

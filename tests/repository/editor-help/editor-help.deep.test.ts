@@ -81,6 +81,7 @@ describe.each([
     "cache.deleteByTag('a')",
     "cache.increment('a')",
     "cache.namespace('a')",
+    'memoize(cache, async () => 1)',
     'withCache(cache)',
   ]) {
     itHasAnExample(call, setup)

@@ -24,7 +24,7 @@ import { TransactionScope } from './transaction-scope.js'
  *
  * Inside the function, these rules apply to the cache and its namespaces, except those opened with `originals: true`:
  *
- * - `getOrSet` and `withCache` always call their loader, and don't cache the result or share it with other callers.
+ * - `getOrSet` and memoized functions always run their loader, and don't cache the result or share it with others.
  * - Invalidations are deferred, and `set` and `force: true` loads become deferred deletions. They're applied when the
  *   outermost `aroundTransaction` ends, even if it throws, and before its promise settles. If applying them fails, the
  *   cache emits an `'error'` event.

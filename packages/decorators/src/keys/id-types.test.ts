@@ -1,0 +1,72 @@
+import { expect, it } from 'vitest'
+import { argumentKey, ClassNames } from './argument-key.js'
+import { RecentKeys } from './id-types.js'
+
+/** Stands in for the `ObjectId` and `UUID` classes of bson. */
+class BsonId {
+  constructor(
+    readonly _bsontype: string,
+    readonly hex: string,
+  ) {}
+
+  toHexString(): string {
+    return this.hex
+  }
+}
+
+const [HEX, OTHER_HEX] = ['6590a1b2c3d4e5f601234567', 'fe90a1b2c3d4e5f6012345ab']
+const [UUID, OTHER_UUID] = ['123e4567-e89b-42d3-a456-426614174000', 'f47ac10b-58cc-4372-a567-0e02b2c3d479']
+
+const keyOf = (args: unknown[]) => `user:${argumentKey(args, new ClassNames())}`
+
+function differ(readKey: string, writtenKey: string): boolean {
+  const recent = new RecentKeys()
+  recent.add(readKey)
+  return recent.haveOtherTypesThan(writtenKey)
+}
+
+it.each<[string, unknown[], unknown[]]>([
+  ['a string and a number', ['12'], [7]],
+  ['a negative number and a string', [-7], ['-7']],
+  ['a number and a bigint', [7], [7n]],
+  ['a string and a bigint', ['9007199254740993'], [7n]],
+  ['a string and an ObjectId', [HEX], [new BsonId('ObjectId', OTHER_HEX)]],
+  ['a string and a UUID', [UUID], [new BsonId('Binary', OTHER_UUID)]],
+  ['the second argument', ['acme', '7'], ['Globex "7"', 7]],
+  ['two arguments that swap types', ['1', 2], [1, '2']],
+  ['an array', [['acme', 1, '7']], [['acme', 1, 7]]],
+  ['an object', [{ tenant: 'acme', id: '7' }], [{ id: 8, tenant: 'globex' }]],
+])('detects different types in %s', (_, one, other) => {
+  expect([differ(keyOf(one), keyOf(other)), differ(keyOf(other), keyOf(one))]).toEqual([true, true])
+})
+
+it('detects different types after the ID of an instance, and in it', () => {
+  expect(differ('order:("acme")7', 'order:("globex")(7)')).toBe(true)
+  expect(differ('order:("1")ada', 'order:(1)ada')).toBe(true)
+})
+
+it.each<[string, unknown[], unknown[]]>([
+  ['two strings', ['7'], ['8']],
+  ['an ID and a name', [7], ['ada']],
+  ['an ID and a date', [7], ['2024-01-02']],
+  ['an ID and a code with leading zeros', [7], ['007']],
+  ['a number and text that looks like a bigint', [7], ['7n']],
+  ['a number and a UUID string', [7], [UUID]],
+  ['a number and text that ends in one', [7], ['page 7']],
+  ['an ID and a list of IDs', ['7'], [[7]]],
+  ['an ID and null', ['7'], [null]],
+  ['different properties', [{ page: 1 }], [{ zip: '90210' }]],
+  ['different numbers of arguments', ['7'], [7, 1]],
+])('sees no mismatch in %s', (_, one, other) => {
+  expect([differ(keyOf(one), keyOf(other)), differ(keyOf(other), keyOf(one))]).toEqual([false, false])
+})
+
+it('compares with the last eight keys', () => {
+  const recent = new RecentKeys()
+  recent.add('user:7')
+  const verdicts = Array.from({ length: 8 }, (_, id) => {
+    recent.add(`user:(${id})`)
+    return recent.haveOtherTypesThan('user:(7)')
+  })
+  expect(verdicts).toEqual([...Array(7).fill(true), false])
+})
