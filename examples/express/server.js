@@ -9,7 +9,7 @@ import session from 'express-session'
 
 const { NODES, PORT = '3000', SECRET = 'only for trying out' } = process.env
 // This cache has no size limit, because evicting a session would log its user out.
-const cache = NODES ? new DistributedCache({ nodes: NODES.split(',') }) : new TTLCache()
+const cache = NODES ? new DistributedCache({ nodes: NODES.split(','), namespace: 'express' }) : new TTLCache()
 
 const app = express()
 const store = new RateLimitStore(cache, { prefix: 'all:' }) // each limiter needs its own prefix
@@ -40,5 +40,6 @@ process.once('SIGTERM', async () => {
   // Abort stalled requests before the platform kills the process.
   setTimeout(() => server.closeAllConnections(), 8000).unref()
   await new Promise((resolve) => server.close(resolve))
-  await cache.close()
+  // This event fires once the remaining handlers have finished.
+  process.once('beforeExit', () => cache.close())
 })

@@ -28,7 +28,9 @@ import { Keyv } from 'keyv'
 import { closeDatabase, type Database, type Follower, follow, openDatabase } from './database.js'
 
 const { NODES, PORT = '3000' } = process.env
-const cache: Cache = NODES ? new DistributedCache({ nodes: NODES.split(',') }) : new TTLCache(memoryLimit('100mb'))
+const cache: Cache = NODES
+  ? new DistributedCache({ nodes: NODES.split(','), namespace: 'nest' })
+  : new TTLCache(memoryLimit('100mb'))
 cache.on('error', console.error)
 // In memory, the rate limit counters get their own cache so that responses can't evict them.
 const counts = NODES ? cache : new TTLCache({ maxSize: 100_000 })
@@ -52,7 +54,7 @@ class UserService {
   ) {}
 
   @withCache((self: UserService) => self.cache, {
-    namespace: 'user',
+    namespace: 'UserService.find',
     ttl: '1h',
     tags(id) {
       return this.follower.rows('nest.users', { id })
@@ -125,8 +127,10 @@ process.once('SIGTERM', async () => {
   server.keepAliveTimeout = 1
   // Abort stalled requests before the platform kills the process.
   setTimeout(() => server.closeAllConnections(), 8000).unref()
+  // Close the cache last, so that a write whose client has left can still invalidate it. This event fires once the
+  // remaining handlers have finished.
+  process.once('beforeExit', () => cache.close())
   await app.close()
   await app.get<Follower>('FOLLOWER').close()
-  await cache.close()
   await closeDatabase(app.get<Database>('DATABASE'))
 })

@@ -93,6 +93,7 @@ process.once('SIGTERM', async () => {
   server.keepAliveTimeout = 1
   setTimeout(() => server.closeAllConnections(), 8000).unref()
   await new Promise((resolve) => server.close(resolve))
-  await cache.close()
+  // Close the cache last, because a handler whose client has left may still be writing.
+  process.once('beforeExit', () => cache.close())
   await database.destroy()
 })

@@ -1,11 +1,11 @@
 /** Memoizing functions and methods in any cache, using standard decorators. */
 import { TTLCache } from '@mtaio/core'
-import { withCache } from '@mtaio/decorators'
+import { memoize, withCache } from '@mtaio/decorators'
 
 const cache = new TTLCache<string>({ maxSize: 1000 })
 let runs = 0
 
-const expensiveOperation = withCache(cache)(async function expensiveOperation(param: string): Promise<string> {
+const expensiveOperation = memoize(cache, async function expensiveOperation(param: string): Promise<string> {
   runs++
   return `result of ${param}`
 })
