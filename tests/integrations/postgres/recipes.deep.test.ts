@@ -7,7 +7,7 @@ import { promisify } from 'node:util'
 import { memoryLimit, TTLCache } from '@mtaio/core'
 import { cacheQueries } from '@mtaio/core/pg'
 import { followPostgres, postgresSetup } from '@mtaio/core/postgres'
-import { withCache } from '@mtaio/decorators'
+import { memoize } from '@mtaio/decorators'
 import { createCache } from '@mtaio/distributed'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { FaultProxy } from '#kit/faults/fault-proxy.js'
@@ -144,7 +144,7 @@ async function runRecipe(code: string, names: Record<string, unknown>, cachedFun
 
 function runGuide(url: string, findPosts: (id: number) => Promise<unknown>) {
   setDefaultDatabase(url)
-  const names = { TTLCache, memoryLimit, withCache, findPosts, findPlans: () => [] }
+  const names = { TTLCache, memoryLimit, memoize, findPosts, findPlans: () => [] }
   return runRecipe(blockWith('postgres.md', 'followPostgres('), names, 'postsOf')
 }
 
