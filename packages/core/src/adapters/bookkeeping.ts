@@ -1,14 +1,15 @@
 /** Storage for the metadata that adapters use to track invalidations. */
 import type { Cache } from '../cache.js'
 import { isLocal } from '../interop/description.js'
+import { findNamespace } from '../interop/namespaces.js'
 import { TTLCache } from '../local/ttl-cache.js'
 import { claimed } from './namespace.js'
 
 const MAX_LOCAL_RECORDS = 10_000
 
 /**
- * The metadata cache for each local cache. It's keyed by `cache.sync`, so that all adapters that use a cache share the
- * same records.
+ * The metadata cache for each local cache or namespace. It's keyed by the state that a namespace's handles share, so
+ * that all adapters that use the namespace see the same records.
  */
 const companions = new WeakMap<object, Cache>()
 
@@ -18,7 +19,8 @@ const companions = new WeakMap<object, Cache>()
  */
 export function bookkeepingFor<T>(cache: Cache, name: string): Cache<T> {
   if (!isLocal(cache)) return claimed(cache.namespace<T>(name))
-  const companion = companions.get(cache.sync) ?? new TTLCache({ maxSize: MAX_LOCAL_RECORDS })
-  companions.set(cache.sync, companion)
+  const owner = findNamespace(cache) ?? cache.sync
+  const companion = companions.get(owner) ?? new TTLCache({ maxSize: MAX_LOCAL_RECORDS })
+  companions.set(owner, companion)
   return companion.namespace<T>(name)
 }

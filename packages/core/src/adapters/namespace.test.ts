@@ -39,3 +39,18 @@ it('adapters reject invalid option values', () => {
     expect(() => new Store(cache, { onError: 'log' as any })).toThrow(/^onError must be a function/)
   }
 })
+
+it("adapters on two handles of one in-memory namespace see each other's invalidations", async () => {
+  const cache = new TTLCache()
+  const open = () => new HttpCacheStore(cache.namespace('acme'))
+  const [reader, writer] = [open(), open()]
+  const request = { origin: 'https://example.com', method: 'GET', path: '/users/7' }
+  const response = { statusCode: 200, headers: {}, deleteAt: Date.now() + 3_600_000 }
+  const respond = () => new Promise((resolve) => reader.createWriteStream(request, response).end(resolve))
+  await reader.get(request)
+  await writer.delete(request)
+  await respond()
+  expect(await reader.get(request)).toBeUndefined()
+  await respond()
+  expect(await writer.get(request)).toMatchObject({ statusCode: 200 })
+})
