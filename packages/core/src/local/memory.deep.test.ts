@@ -297,3 +297,21 @@ it('namespaces keep listeners and entries after their handles are collected, and
   )
   expect(stdout).toBe('still heard\nkept 1 1 0\n')
 })
+
+it('a loop that opens a namespace for each call retains almost nothing, even before finalizers can run', async () => {
+  const { stdout } = await runWithCoreFor(
+    120_000,
+    `
+    const cache = new TTLCache()
+    const used = () => (gc(), process.memoryUsage().heapUsed / 1e6)
+    for (let i = 0; i < 5000; i++) await cache.namespace('tenant ' + i).set('k', i)
+    const before = used()
+    for (let i = 0; i < 500_000; i++) await cache.namespace('tenant ' + (i % 5000)).get('k')
+    console.log(used() - before, cache.size)
+  `,
+    '--expose-gc',
+  )
+  const [megabytes, size] = stdout.split(' ').map(Number)
+  expect(size).toBe(5000)
+  expect(megabytes).toBeLessThan(2)
+})
