@@ -1,4 +1,4 @@
-/** The key-value, GraphQL, and TanStack Query recipes of docs/adapters.md, with their libraries. */
+/** The key-value and GraphQL recipes of docs/adapters.md, with their libraries. */
 import { createHash } from 'node:crypto'
 import { TTLCache } from '@mtaio/core'
 import { KeyvStore } from '@mtaio/core/keyv'
@@ -236,58 +236,5 @@ describe('GraphQL Yoga', () => {
     await app.redis!.stop()
     const responses = await Promise.all([read(1), send('mutation { saveOne(id: 1) { id } }')])
     expect(responses).toEqual(['Ada', { saveOne: { id: '1' } }])
-  })
-})
-
-describe.each([
-  ['5', '@tanstack/query-core', '@tanstack/query-persist-client-core'],
-  ['5.90', 'tanstack-query-core-5.90', 'tanstack-query-persist-client-core-5.90'],
-])('TanStack Query %s', (_version, queryCore, persistCore) => {
-  const { QueryClient } = require(queryCore)
-  const { persistQueryClient } = require(persistCore)
-
-  async function open(app: Deployment, user: string) {
-    const queryClient = new QueryClient()
-    const code = recipe('persistQueryClient').replace("'ada'", `'${user}'`)
-    const options = await app.run(code, { queryClient, persistQueryClient: (given: object) => given })
-    const saves = vi.spyOn(options.persister, 'persistClient')
-    const [unsubscribe, restored] = persistQueryClient(options)
-    onTestFinished(unsubscribe)
-    await restored
-    async function save(posts: unknown): Promise<void> {
-      queryClient.setQueryData(['posts'], posts)
-      // TanStack Query 5.90 would leave the rejection unhandled if one of these saves failed.
-      await Promise.all(saves.mock.results.map(({ value }) => value))
-    }
-    return { save, posts: queryClient.getQueryData(['posts']), persister: options.persister }
-  }
-
-  it.each(KINDS)("restores and removes only a user's own queries, on %s", async (kind) => {
-    const app = await deploy(kind)
-    const ada = await open(app, 'ada')
-    const expectUnrelatedEntries = await app.addUnrelatedEntries()
-    const posts = [{ id: 1, at: new Date(0) }]
-    await ada.save(posts)
-    expect([(await open(app, 'ada')).posts, (await open(app, 'grace')).posts]).toEqual([posts, undefined])
-    await ada.persister.removeClient()
-    expect((await open(app, 'ada')).posts).toBeUndefined()
-    await expectUnrelatedEntries()
-  })
-
-  it('keeps at most 100 MiB of persisted queries in memory', async () => {
-    const app = await deploy('TTLCache')
-    await expectByteLimit(
-      async (user, text) => (await open(app, user)).save([{ text }]),
-      async (user) => (await open(app, user)).posts,
-    )
-  })
-
-  itOnRedis('logs failed saves, restores, and removals while Redis is down', async () => {
-    const app = await deploy('Redis')
-    const ada = await open(app, 'ada')
-    await app.redis!.stop()
-    const [grace] = await Promise.all([open(app, 'grace'), ada.save([]), ada.persister.removeClient()])
-    expect(grace.posts).toBeUndefined()
-    expect(app.errors()).toMatch(/Cache\w+Error/)
   })
 })

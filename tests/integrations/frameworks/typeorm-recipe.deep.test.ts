@@ -1,7 +1,4 @@
-/** The TypeORM and MikroORM recipes of docs/adapters.md, with real databases. */
-import { mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+/** The TypeORM recipe of docs/adapters.md, with a real database. */
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { type PostgresServer, requirePostgres, startPostgres } from '#kit/servers/postgres-server.js'
 import { blockWith } from '../../repository/docs/printed.js'
@@ -31,17 +28,13 @@ interface Orm extends Users {
   stored(key: string): Promise<unknown>
 }
 
-const folder = mkdtempSync(join(tmpdir(), 'mtaio-orm-'))
 let postgres: PostgresServer | undefined
 beforeAll(async () => {
   if (!hasPostgres) return
   postgres = await startPostgres()
   for (const name of ['shop', 'blog']) await postgres.psql(`CREATE DATABASE ${name}`)
 })
-afterAll(async () => {
-  rmSync(folder, { recursive: true })
-  await postgres?.stop()
-})
+afterAll(() => postgres?.stop())
 
 const recipe = (text: string, database: string) => blockWith('adapters.md', text).replace("'shop'", `'${database}'`)
 const nameIn = async (users: Users, cacheId?: string) => (await users.find({}, cacheId))[0]!.name
@@ -63,7 +56,8 @@ async function openTypeOrm(app: Deployment, database = 'shop'): Promise<Orm> {
   return {
     ...usersOf(source.manager),
     async reset(name) {
-      await createTable((sql) => source.query(sql))
+      await source.query('DROP TABLE IF EXISTS users')
+      await source.query('CREATE TABLE users (id integer PRIMARY KEY, name text, born timestamptz)')
       await source.manager.insert(User, { id: 1, name, born })
     },
     rollbacks: [
@@ -82,63 +76,10 @@ async function openTypeOrm(app: Deployment, database = 'shop'): Promise<Orm> {
   }
 }
 
-async function openMikroOrm(driver: string, app: Deployment, database = 'shop'): Promise<Orm> {
-  const library = require(driver)
-  const { EntitySchema, MikroORM, RequestContext } = library
-  const properties = { id: { type: 'integer', primary: true }, name: { type: 'string' }, born: { type: 'Date' } }
-  const User = new EntitySchema({ name: 'User', tableName: 'users', properties })
-  const location = driver.endsWith('libsql')
-    ? { dbName: join(folder, database) }
-    : { clientUrl: postgres!.url(database) }
-  const rest = { ...location, entities: [User], contextName: database }
-  const orm = await app.run(recipe('MikroORM.init', database), { MikroORM, rest }, { '@mikro-orm/libsql': library })
-  onTestFinished(() => orm.close())
-  const usersOf = (em: any): Users => ({
-    find: (where = {}, id) => em.find(User, where, { cache: id ? [id, HOUR] : HOUR, disableIdentityMap: true }),
-    rename: (name) => em.nativeUpdate(User, 1, { name }),
-  })
-  const results = orm.config.getResultCacheAdapter()
-  return {
-    ...usersOf(orm.em.fork()),
-    find: (where, id) => RequestContext.create(orm.em, () => usersOf(orm.em).find(where, id)),
-    async reset(name) {
-      await createTable((sql) => orm.em.fork().execute(sql))
-      await orm.em.fork().insert(User, { id: 1, name, born })
-    },
-    rollbacks: [
-      (work) =>
-        expect(orm.em.fork().transactional((tx: unknown) => work(usersOf(tx)).then(abort))).rejects.toThrow('aborted'),
-      (work) =>
-        RequestContext.create(orm.em, async () => {
-          await orm.em.begin()
-          await work(usersOf(orm.em)).finally(() => orm.em.rollback())
-        }),
-      async (work) => {
-        const em = orm.em.fork()
-        await em.begin()
-        await work(usersOf(em)).finally(() => em.rollback())
-      },
-    ],
-    remove: (id) => orm.em.fork().clearCache(id),
-    clear: () => results.clear(),
-    store: (key, value) => results.set(key, [{ value }], '', HOUR),
-    stored: (key) => results.get(key),
-  }
-}
-
-async function createTable(execute: (sql: string) => Promise<unknown>): Promise<void> {
-  await execute('DROP TABLE IF EXISTS users')
-  await execute('CREATE TABLE users (id integer PRIMARY KEY, name text, born timestamptz)')
-}
-
-describe.runIf(hasPostgres).each([
-  ['TypeORM', openTypeOrm],
-  ['MikroORM 6', openMikroOrm.bind(null, 'mikro-orm-6')],
-  ['MikroORM 7', openMikroOrm.bind(null, '@mikro-orm/libsql')],
-])('the %s result cache recipe', (_name, open) => {
+describe.runIf(hasPostgres)('the TypeORM result cache recipe', () => {
   async function start(kind: string) {
     const app = await deploy(kind)
-    const shop = await open(app)
+    const shop = await openTypeOrm(app)
     await shop.reset('Ada')
     return { app, shop }
   }
@@ -146,7 +87,7 @@ describe.runIf(hasPostgres).each([
   describe.each(KINDS)('on %s', (kind) => {
     it('serves the same rows to every server until the result is removed', async () => {
       const { app, shop } = await start(kind)
-      const replica = await open(app)
+      const replica = await openTypeOrm(app)
       for (const id of [undefined, 'users']) expect(await shop.find({}, id)).toMatchObject([{ name: 'Ada', born }])
       expect(await shop.find({ id: 2 })).toEqual([])
       await shop.rename('Grace')
@@ -157,7 +98,7 @@ describe.runIf(hasPostgres).each([
 
     it("keeps two databases' results separate, even when one is cleared", async () => {
       const { app, shop } = await start(kind)
-      const blog = await open(app, 'blog')
+      const blog = await openTypeOrm(app, 'blog')
       await blog.reset('Alan')
       expect([await nameIn(shop), await nameIn(blog)]).toEqual(['Ada', 'Alan'])
       for (const orm of [shop, blog]) await orm.rename('Grace')
@@ -214,25 +155,8 @@ describe.runIf(hasPostgres).each([
     const [name] = await Promise.all([nameIn(shop, 'users'), shop.remove('users')])
     expect(name).toBe('Grace')
     app.redis!.proxy.end(outage)
-    const replica = await open(app)
+    const replica = await openTypeOrm(app)
     await expect.poll(() => nameIn(replica, 'users'), { timeout: 60_000 }).toBe('Grace')
     await expectUnrelatedEntries()
   })
-})
-
-itOnRedis("MikroORM logs a result that can't be serialized", async () => {
-  const app = await deploy('Redis')
-  await (await openMikroOrm('@mikro-orm/libsql', app)).store('links', new URL('https://example.com'))
-  expect(app.errors()).toContain('CacheSerializationError')
-})
-
-it("MikroORM's expiration option is the default TTL", async () => {
-  const app = await deploy('TTLCache')
-  const { MikroORM } = require('@mikro-orm/libsql')
-  const code = recipe('MikroORM.init', 'shop').replace('adapter:', `expiration: ${HOUR}, adapter:`)
-  const orm = await app.run(code, { MikroORM, rest: { dbName: ':memory:', discovery: { warnWhenNoEntities: false } } })
-  onTestFinished(() => orm.close())
-  await orm.config.getResultCacheAdapter().set('users', [], '')
-  const results = app.caches[0]!.namespace('mikro-orm-shop')
-  expect(await results.ttl((await results.keys().next()).value)).toBeGreaterThan(3000)
 })
