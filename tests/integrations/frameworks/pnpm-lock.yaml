@@ -17,9 +17,6 @@ importers:
       '@fastify/cookie':
         specifier: ^11.1.6
         version: 11.1.6
-      '@fastify/rate-limit':
-        specifier: ^11.3.0
-        version: 11.3.0
       '@fastify/session':
         specifier: ^11.2.2
         version: 11.2.2
@@ -32,12 +29,6 @@ importers:
       '@keyv/test-suite':
         specifier: ^2.1.2
         version: 2.1.2(@opentelemetry/api@1.10.0)(@types/node@26.6.12)(jsdom@26.1.0)(keyv@5.6.0)(vite@8.4.4(@types/node@26.6.12)(esbuild@0.28.2)(jiti@2.7.0)(terser@5.51.4)(tsx@4.23.16))
-      '@mikro-orm/core':
-        specifier: ^7.2.5
-        version: 7.2.5(dataloader@2.2.3)
-      '@mikro-orm/libsql':
-        specifier: ^7.2.5
-        version: 7.2.5(@mikro-orm/core@7.2.5(dataloader@2.2.3))
       '@nestjs-cls/transactional':
         specifier: ^3.3.0
         version: 3.3.0(@nestjs/common@12.7.2(class-transformer@0.5.1)(reflect-metadata@0.2.2)(rxjs@7.8.2))(@nestjs/core@12.7.0)(nestjs-cls@6.3.1(@nestjs/common@12.7.2(class-transformer@0.5.1)(reflect-metadata@0.2.2)(rxjs@7.8.2))(@nestjs/core@12.7.0)(reflect-metadata@0.2.2)(rxjs@7.8.2))(reflect-metadata@0.2.2)(rxjs@7.8.2)
@@ -74,12 +65,6 @@ importers:
       '@swc/core':
         specifier: ^1.16.31
         version: 1.16.31(@swc/helpers@0.5.24)
-      '@tanstack/query-core':
-        specifier: ^5.108.7
-        version: 5.108.7
-      '@tanstack/query-persist-client-core':
-        specifier: ^5.108.4
-        version: 5.108.4
       '@types/pg':
         specifier: ^8.23.1
         version: 8.23.1
@@ -203,12 +188,6 @@ importers:
       supertest:
         specifier: ^7.3.2
         version: 7.3.2
-      tanstack-query-core-5.90:
-        specifier: npm:@tanstack/query-core@5.90.2
-        version: '@tanstack/query-core@5.90.2'
-      tanstack-query-persist-client-core-5.90:
-        specifier: npm:@tanstack/query-persist-client-core@5.90.2
-        version: '@tanstack/query-persist-client-core@5.90.2'
       typeorm:
         specifier: ^1.1.4
         version: 1.1.4(mysql2@3.24.4(@types/node@26.6.12))(pg@8.23.1)(sql.js@1.17.0)
@@ -1131,9 +1110,6 @@ packages:
   '@fastify/proxy-addr@5.1.3':
     resolution: {integrity: sha512-ptgIgB+abBNTs5lsKNvFaKMCauPaTOE6ZIjxJr3FxCLehmYQQKYGg4srwwNICR9QQlFrYw59jWAo+i9GalVCaw==}
 
-  '@fastify/rate-limit@11.3.0':
-    resolution: {integrity: sha512-n+gmOdTRReRA+UGI/cPAvG4bW4FCDLofInXNkTX42/rkMPy/8ii8LsLWHUU1KC+jJRdBtOD9Zs+Js8168eS/4A==}
-
   '@fastify/session@11.1.3':
     resolution: {integrity: sha512-VesvZ0utB6e+W1UP0V1wiz+Iz+aMlA+GB9Rwp9xGuf1U2WJXKhL1eOP7s0oLpMpXQgMxL5MxPBJRt8zDXZxLxw==}
 
@@ -1600,10 +1576,6 @@ packages:
     resolution: {integrity: sha512-Z7C/xXCiGWsg0KuKsHTKJxbWhpI3Vs5GwLfOean7MGyVFGqdRgBbAjOCh6u4bbjPc/8MJ2pZmK/0DLdCbivLDA==}
     engines: {node: '>=8'}
 
-  '@lukeed/ms@2.0.2':
-    resolution: {integrity: sha512-9I2Zn6+NJLfaGoz9jN3lpwDgAYvfGeNYdbAIjJOqzs4Tpc+VU3Jqq4IofSUBKajiDS8k9fZIg18/z13mpk1bsA==}
-    engines: {node: '>=8'}
-
   '@mapbox/node-pre-gyp@2.0.3':
     resolution: {integrity: sha512-uwPAhccfFJlsfCxMYTwOdVfOz3xqyj8xYL3zJj8f0pb30tLohnnFPhLuqp4/qoEz8sNxe4SESZedcBojRefIzg==}
     engines: {node: '>=18'}
@@ -1612,15 +1584,6 @@ packages:
   '@mikro-orm/core@6.6.17':
     resolution: {integrity: sha512-LFl6s0U6evvhB2iqifGEAzY0Nl1DC4Ge2N6GcPoNEvtg3OC/0GjvIftyzXnpaANjo/IxEaY/ge5BgMLt1B729g==}
     engines: {node: '>= 18.12.0'}
-
-  '@mikro-orm/core@7.2.5':
-    resolution: {integrity: sha512-YF2q2Druxw4PQf/DoN1jZgYZdWfgQUWZWEapXIs0Oc/mC5HvD21nVncruDz2qMitmihro1oPhb9gI4LR5u8BEw==}
-    engines: {node: '>= 22.17.0'}
-    peerDependencies:
-      dataloader: 2.2.3
-    peerDependenciesMeta:
-      dataloader:
-        optional: true
 
   '@mikro-orm/knex@6.6.17':
     resolution: {integrity: sha512-v65plaUKRuPsmMBXl/0h6ejqhVvS0Np4bGJSxHGOuWPONNEQHvSlt1aIpddhSYtdnzCXKV2hQNVBEaj8/wkA2Q==}
@@ -1638,23 +1601,11 @@ packages:
       mariadb:
         optional: true
 
-  '@mikro-orm/libsql@7.2.5':
-    resolution: {integrity: sha512-/PXlKUloUpTDkdw8T3SbFSoeJRbj0OAPHsUVLww4W97lu62DTiJyP/f/nlRINjweUd79rVpIbbU75m6tMQt62w==}
-    engines: {node: '>= 22.17.0'}
-    peerDependencies:
-      '@mikro-orm/core': 7.2.5
-
   '@mikro-orm/postgresql@6.6.17':
     resolution: {integrity: sha512-9cFWSVn77uk93SCu822gpYxYUiDi9jMBxSq1x0PGAPLF+froYrRCsTfYoGLV686mdnQS0Ac0GStp0E3dNNTHqg==}
     engines: {node: '>= 18.12.0'}
     peerDependencies:
       '@mikro-orm/core': ^6.0.0
-
-  '@mikro-orm/sql@7.2.5':
-    resolution: {integrity: sha512-sXctGMJ/QKeugdX3xKltKXVeHavkuGuo/LhH0In1htw+uylAXjyzxzsO8rTb/sS+Ay3tZaaB/Y2eK5dCl4ZAVw==}
-    engines: {node: '>= 22.17.0'}
-    peerDependencies:
-      '@mikro-orm/core': 7.2.5
 
   '@neon-rs/load@0.0.4':
     resolution: {integrity: sha512-kTPhdZyTQxB+2wpiRcFWrDcejc4JI6tkPuS7UZCG4l6Zvc5kU/gGQ/ozvHTh1XR5tS+UlfAfGuPajjzQjCiHCw==}
@@ -2638,21 +2589,6 @@ packages:
 
   '@swc/types@0.1.28':
     resolution: {integrity: sha512-V6Mnml8v09QALx6K0elJ7o9K/MkVDtW3t6L+7Ou/JcWtb3xwId2AH4FeOceySd2JaO87IMw4+6vSZxLm34LPbw==}
-
-  '@tanstack/query-core@5.108.4':
-    resolution: {integrity: sha512-2Ks5dlLWz4eXJrthOyG0qW3SLt3xx0RrQmAmN0rnmogiaaOYuWiAe6HAm9KE2b2v8nig+vraNz8fsfZ6fF6zFg==}
-
-  '@tanstack/query-core@5.108.7':
-    resolution: {integrity: sha512-xtKF9iDnfshAv9PCytGLAjt7CmZASPhDLa+7CacrrvvAo4ZEMyIlYxM0hcXHsWjoMzbLuPlqcgungQibpaDsyA==}
-
-  '@tanstack/query-core@5.90.2':
-    resolution: {integrity: sha512-k/TcR3YalnzibscALLwxeiLUub6jN5EDLwKDiO7q5f4ICEoptJ+n9+7vcEFy5/x/i6Q+Lb/tXrsKCggf5uQJXQ==}
-
-  '@tanstack/query-persist-client-core@5.108.4':
-    resolution: {integrity: sha512-ZsATTbw5zRsbjobn2s24TA8v4WhPVz2X5X8d4F3ws+H3DmygPQx3JUOg4W8ym6RbLPd7JXgCzYTOaMlAbfcKXA==}
-
-  '@tanstack/query-persist-client-core@5.90.2':
-    resolution: {integrity: sha512-rgJRgqqziPc3KgK2mav2HNR4PoI5e7fkiIrkg85xZ5j29mHPzTp3A0QcceQXVaV9qcPp/SMDJA48A6BpGJGHZg==}
 
   '@tokenizer/inflate@0.6.1':
     resolution: {integrity: sha512-EuqSyHdOXN61cc5/rsW6uUn1TJZJGZr56jlkUbsLwVJ6uHgvwQyFkYfOCf+zzPFAYjftPk1WeJnEhpLVvzbm1A==}
@@ -4963,10 +4899,6 @@ packages:
 
   kysely@0.29.10:
     resolution: {integrity: sha512-iA90P/U8gpUd2LNn3rm4Y+aZnOdBkN+AWzHHgBPe8tVNC3BtOvmMY1uYngwFSK/bZ71a9b6EXY8hoEwAt2rgNA==}
-    engines: {node: '>=22.0.0'}
-
-  kysely@0.29.6:
-    resolution: {integrity: sha512-hHaB8C/rfzDDtr/t8YZwxAuPJTT0zHyaPoVzcXwDYhYNAgH/4sIfVhi/XLLIY+bL/FqaIJnjATDbi8ObSELmxg==}
     engines: {node: '>=22.0.0'}
 
   lazystream@1.0.1:
@@ -7880,13 +7812,6 @@ snapshots:
       '@fastify/forwarded': 3.1.2
       ipaddr.js: 2.5.0
 
-  '@fastify/rate-limit@11.3.0':
-    dependencies:
-      '@lukeed/ms': 2.0.2
-      fastify-plugin: 6.0.1
-      ip-address: 10.7.7
-      toad-cache: 3.7.4
-
   '@fastify/session@11.1.3':
     dependencies:
       fastify-plugin: 6.0.1
@@ -8437,8 +8362,6 @@ snapshots:
 
   '@lukeed/csprng@1.1.0': {}
 
-  '@lukeed/ms@2.0.2': {}
-
   '@mapbox/node-pre-gyp@2.0.3(encoding@0.1.14)':
     dependencies:
       consola: 3.4.2
@@ -8462,10 +8385,6 @@ snapshots:
       mikro-orm: 6.6.17
       reflect-metadata: 0.2.2
 
-  '@mikro-orm/core@7.2.5(dataloader@2.2.3)':
-    optionalDependencies:
-      dataloader: 2.2.3
-
   '@mikro-orm/knex@6.6.17(@mikro-orm/core@6.6.17)(libsql@0.5.29)(mysql2@3.24.4(@types/node@26.6.12))(pg@8.20.0)(sqlite3@5.1.7)':
     dependencies:
       '@mikro-orm/core': 6.6.17
@@ -8483,13 +8402,6 @@ snapshots:
       - sqlite3
       - supports-color
       - tedious
-
-  '@mikro-orm/libsql@7.2.5(@mikro-orm/core@7.2.5(dataloader@2.2.3))':
-    dependencies:
-      '@mikro-orm/core': 7.2.5(dataloader@2.2.3)
-      '@mikro-orm/sql': 7.2.5(@mikro-orm/core@7.2.5(dataloader@2.2.3))
-      kysely: 0.29.6
-      libsql: 0.5.29
 
   '@mikro-orm/postgresql@6.6.17(@mikro-orm/core@6.6.17)(libsql@0.5.29)(mysql2@3.24.4(@types/node@26.6.12))(sqlite3@5.1.7)':
     dependencies:
@@ -8511,12 +8423,8 @@ snapshots:
       - supports-color
       - tedious
 
-  '@mikro-orm/sql@7.2.5(@mikro-orm/core@7.2.5(dataloader@2.2.3))':
-    dependencies:
-      '@mikro-orm/core': 7.2.5(dataloader@2.2.3)
-      kysely: 0.29.6
-
-  '@neon-rs/load@0.0.4': {}
+  '@neon-rs/load@0.0.4':
+    optional: true
 
   '@nestjs-cls/transactional-adapter-drizzle-orm@1.2.1(1f48120d4ec0fac66faffb7caa4d8f44)':
     dependencies:
@@ -9259,20 +9167,6 @@ snapshots:
   '@swc/types@0.1.28':
     dependencies:
       '@swc/counter': 0.1.3
-
-  '@tanstack/query-core@5.108.4': {}
-
-  '@tanstack/query-core@5.108.7': {}
-
-  '@tanstack/query-core@5.90.2': {}
-
-  '@tanstack/query-persist-client-core@5.108.4':
-    dependencies:
-      '@tanstack/query-core': 5.108.4
-
-  '@tanstack/query-persist-client-core@5.90.2':
-    dependencies:
-      '@tanstack/query-core': 5.90.2
 
   '@tokenizer/inflate@0.6.1':
     dependencies:
@@ -10408,7 +10302,8 @@ snapshots:
 
   destr@2.0.5: {}
 
-  detect-libc@2.0.2: {}
+  detect-libc@2.0.2:
+    optional: true
 
   detect-libc@2.1.2: {}
 
@@ -11201,7 +11096,8 @@ snapshots:
 
   interpret@2.2.0: {}
 
-  ip-address@10.7.7: {}
+  ip-address@10.7.7:
+    optional: true
 
   ipaddr.js@1.9.1: {}
 
@@ -11767,8 +11663,6 @@ snapshots:
 
   kysely@0.29.10: {}
 
-  kysely@0.29.6: {}
-
   lazystream@1.0.1:
     dependencies:
       readable-stream: 2.3.8
@@ -11789,6 +11683,7 @@ snapshots:
       '@libsql/linux-x64-gnu': 0.5.29
       '@libsql/linux-x64-musl': 0.5.29
       '@libsql/win32-x64-msvc': 0.5.29
+    optional: true
 
   light-my-request@6.8.1:
     dependencies:
