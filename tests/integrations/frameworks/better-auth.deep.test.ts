@@ -91,6 +91,20 @@ describe.each(requireRedis() ? ['memory', 'Redis'] : ['memory'])('Better Auth ov
     expect(await Promise.all(cookies.map((cookie) => countValid([cookie])))).toEqual([0, 1, 0])
   })
 
+  it('ignores an empty session token, as it does without secondary storage', async () => {
+    const cache = await open()
+    const statuses: number[][] = []
+    for (const { post, sign, countValid } of [openApp(cache, { secondaryStorage: undefined }), openApp(cache)]) {
+      const cookie = await sign('up', 'ada')
+      statuses.push([(await post('revoke-session', { token: '' }, cookie)).status, await countValid([cookie])])
+    }
+    expect(statuses).toEqual([
+      [200, 1],
+      [200, 1],
+    ])
+    await expect(storageOver(() => cache).delete('')).resolves.toBeUndefined()
+  })
+
   it('accepts only one of two concurrent uses of a password reset token', async () => {
     const { post, sign, resetTokens } = openApp(await open())
     await sign('up', 'ada')
@@ -132,7 +146,7 @@ describe.runIf(requireRedis())('a Better Auth sign-out', () => {
       return cache
     })
     // Another process signs the users up, and later checks which of their sessions are still valid.
-    const other = openApp(openCache([server], { operationTimeout: 20 }))
+    const other = openApp((_url, options) => openCache([server], options))
     const cookies = [await other.sign('up', 'ada'), await other.sign('up', 'bystander')]
     return {
       server,

@@ -1,7 +1,7 @@
 /** Runs printed recipes the way an application with several servers would, in memory or on Redis. */
 import { createRequire } from 'node:module'
 import * as core from '@mtaio/core'
-import { DistributedCache } from '@mtaio/distributed'
+import { type CreateCacheOptions, createCache, DistributedCache } from '@mtaio/distributed'
 import { expect, onTestFinished, vi } from 'vitest'
 import { plain, RespClient } from '#kit/clients/resp-client.js'
 import { evaluate } from '../../repository/docs/printed.js'
@@ -34,6 +34,15 @@ export async function deploy(kind: string) {
     return cache
   }
 
+  const inMemory = new Map<string | undefined, core.Cache>()
+  /** Replaces `createCache`. In memory, recipes share the cache that has their `namespace`. */
+  function openByUrl(_url: unknown, options: CreateCacheOptions = {}): core.Cache {
+    const cache = inMemory.get(options.namespace) ?? createCache(redis?.address, { operationTimeout: '5s', ...options })
+    if (!redis) inMemory.set(options.namespace, cache)
+    caches.push(cache)
+    return cache
+  }
+
   return {
     redis,
     caches,
@@ -45,11 +54,16 @@ export async function deploy(kind: string) {
      * `names.rest` in place of the ellipsis, and its result is returned. `modules` replaces imported libraries.
      */
     run(code: string, names: object = {}, modules: Record<string, unknown> = {}): Promise<any> {
-      const replaced: Record<string, unknown> = { '@mtaio/core': { ...core, TTLCache: openCache }, ...modules }
+      const replaced: Record<string, unknown> = {
+        '@mtaio/core': { ...core, TTLCache: openCache },
+        '@mtaio/distributed': { createCache: openByUrl },
+        ...modules,
+      }
       const load = (name: string) => replaced[name] ?? (name.startsWith('@mtaio/') ? import(name) : require(name))
       const body = code
         .replace(/^import type .*/gm, '')
         .replace(/^import { type \w+,/gm, 'import {')
+        .replace(/^import { (\w+) as /gm, 'import { $1: ')
         .replace(/^import (.*) from ('.*?')/gm, 'const $1 = await load($2)')
         .replace(/^export /gm, '')
         .replace(/\n\/\/ (.*)\n$/, (_, usage: string) => `\nreturn ${usage.replace('…', '...rest')}`)

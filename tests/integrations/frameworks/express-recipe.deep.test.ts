@@ -1,7 +1,10 @@
 /** The Express recipe in docs/frameworks.md, with the routes that an application would add. */
 import type { RequestListener } from 'node:http'
 import type { Cache } from '@mtaio/core'
-import { describe, expect, it } from 'vitest'
+import { createCache } from '@mtaio/distributed'
+import { describe, expect, it, onTestFinished } from 'vitest'
+import { evaluate } from '../../repository/docs/printed.js'
+import { spanWith } from '../../repository/docs/run-recipe.js'
 import { listen } from '../adapters/listen.js'
 import { KINDS, sharedCaches, startDistantRedis } from '../adapters/shared-cache.js'
 import { loadRecipe } from './framework-recipe.js'
@@ -16,6 +19,7 @@ const ROUTES = `
   })
   app.get('/unblock', (_request, response) => logins.resetAll().then(() => response.end()))
   app.get('/logout', (request, response) => request.session.destroy(() => response.end()))
+  app.get('/logout-all', (request, response) => request.sessionStore.clear(() => response.end()))
   app.get('/me', (request, response) => response.send(request.session.name ?? 'anonymous'))
   export { app }`
 
@@ -61,4 +65,28 @@ it.runIf(KINDS.includes('Redis'))('Express fails only requests that have a sessi
   const { cookie } = await get('/login/ada')
   await redis.stop()
   expect(await Promise.all([get('/me', cookie), get('/me')])).toMatchObject([{ status: 500 }, { status: 200 }])
+})
+
+describe.runIf(KINDS.includes('Redis'))('the Express recipe on Redis', () => {
+  it('keeps its sessions when another cache that moved to the same server is cleared', async () => {
+    const open = (code: string) => evaluate<Cache>(`return ${code}`, { createCache, url: caches.redis().address })
+    const [sessions, pages] = [await open('createCache(url)'), await open(spanWith('frameworks.md', 'createCache('))]
+    for (const cache of [sessions, pages]) onTestFinished(() => cache.close())
+    const get = await start(sessions.with({ timeout: '20s' }))
+    const { cookie } = await get('/login/ada')
+    await pages.with({ timeout: '20s' }).clear()
+    expect((await get('/me', cookie)).body).toBe('ada')
+  })
+
+  it('needs an old encryption key for renewed sessions, until the store is cleared', async () => {
+    const [oldKey, newKey] = [new Uint8Array(32).fill(1), new Uint8Array(32).fill(2)]
+    const deploy = async (...encryption: Uint8Array[]) =>
+      start((await caches.open('Redis', { namespace: 'rotation', encryption }))[0])
+    const [before, during, after] = [await deploy(oldKey), await deploy(newKey, oldKey), await deploy(newKey)]
+    const { cookie } = await before('/login/ada')
+    expect((await during('/me', cookie)).body).toBe('ada')
+    expect((await after('/me', cookie)).status).toBe(500)
+    await during('/logout-all')
+    expect(await after('/me', cookie)).toMatchObject({ status: 200, body: 'anonymous' })
+  })
 })

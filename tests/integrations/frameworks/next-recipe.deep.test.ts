@@ -69,7 +69,7 @@ it('a production build keeps users separate, and a route handler invalidates the
     expect(greeting).toContain(name ?? 'anonymous')
     expect(await read('/me', cookie)).toBe(greeting)
   }
-  expect(output()).not.toMatch(/withCache|namespace/)
+  expect(output()).not.toMatch(/memoize|namespace/)
 })
 
 it('the handlers keep at most 100 MB of pages in memory, and revalidate while the cache is full', async () => {

@@ -24,6 +24,11 @@ const ROUTES = {
       for (let page = 0; page < 30; page++) await storage.setItem(String(page), 'x'.repeat(4 * 2 ** 20))
       return String((await storage.getKeys()).length)
     })`,
+  'routes/purge.ts': `export default defineEventHandler(async () => {
+      const storage = useStorage('cache')
+      for (const key of await storage.getKeys()) await storage.removeItem(key)
+      return 'purged'
+    })`,
   'routes/driver.ts': `export default defineEventHandler(() => useStorage().getMount('cache').driver.name)`,
 }
 
@@ -114,7 +119,7 @@ describe.each(VERSIONS)('Nitro $version', ({ version, name, install, imports, co
   })
 
   it.runIf(KINDS.includes('Redis'))(
-    "on Redis, caches each build's pages separately with a TTL, and responds during an outage",
+    'on Redis, serves each build its own pages with a TTL, shares invalidations, and responds during an outage',
     async () => {
       const redis = await startDistantRedis()
       onTestFinished(() => redis.stop())
@@ -129,7 +134,7 @@ describe.each(VERSIONS)('Nitro $version', ({ version, name, install, imports, co
       for (const buildId of ['monday', 'tuesday']) {
         const { url, read, terminate } = await start('production', buildId, port)
         expect([await read(), await read()]).toEqual([`${buildId} 1`, `${buildId} 1`])
-        const pages = cache.namespace(`unstorage-${buildId}`)
+        const pages = cache.namespace('unstorage-nitro')
         const [key] = await listOf(pages.keys())
         expect(await pages.ttl(key!)).toBeLessThan(Infinity)
         await keepBusy(url)
@@ -137,11 +142,16 @@ describe.each(VERSIONS)('Nitro $version', ({ version, name, install, imports, co
       }
       const { read } = await start('production', 'tuesday', port)
       expect(await read()).toBe('tuesday 1')
+      // This process hasn't rendered the page yet, so it takes two renders to get a new response.
+      const previous = await start('production', 'monday', String(await freePort()))
+      for (const expected of ['tuesday 1', 'tuesday 2']) {
+        expect(await previous.read('/purge')).toBe('purged')
+        expect([await read(), await read()]).toEqual([expected, expected])
+      }
       await redis.stop()
-      // This process renders the page for the first time, because the previous response was a hit.
-      expect(await read()).toBe('tuesday 1')
       // The release candidate reuses a result while it's still trying to store it.
-      await expect.poll(() => read(), { timeout: 60_000 }).toBe('tuesday 2')
+      await expect.poll(() => read(), { timeout: 60_000 }).toBe('tuesday 3')
+      await expect.poll(() => read(), { timeout: 60_000 }).toBe('tuesday 4')
     },
   )
 })

@@ -20,11 +20,11 @@ it.each(tableBelow('adapters.md', 'Library adapters').map(([, names, from]) => [
 describe.each([
   { library: 'Keyv 5', text: 'const users = new Keyv', result: 'users', keyv: 'keyv', inOutage: undefined },
   { library: 'Keyv 6', text: 'const users = new Keyv', result: 'users', keyv: 'keyv-6', inOutage: undefined },
-  { library: 'cache-manager', text: 'createCache', result: 'manager', keyv: 'keyv', inOutage: undefined },
+  { library: 'cache-manager', text: 'cache-manager', result: 'manager', keyv: 'keyv', inOutage: undefined },
   { library: 'unstorage', text: 'createStorage', result: 'storage', keyv: 'keyv', inOutage: 'rejected' },
 ])('the $library recipe', ({ text, result, keyv, inOutage }) => {
   function open(app: Deployment, name = 'first') {
-    const code = recipe(text).replace(/(namespace|base): '\w+'/, `$1: '${name}'`)
+    const code = recipe(text).replace(/(namespace|base): '(users|app)'/, `$1: '${name}'`)
     return app.run(`${code}return ${result}`, { console: { ...console, log() {} } }, { keyv: require(keyv) })
   }
 
@@ -53,18 +53,20 @@ describe.each([
   })
 })
 
-it('cache-manager returns a hit as an instance of its class', async () => {
-  const manager = await (await deploy('TTLCache')).run(`${recipe('createCache')}return manager`)
-  class User {
-    name = 'Ada'
-  }
-  await manager.set('entity', new User())
-  expect(await manager.get('entity')).toStrictEqual(new User())
+it.each(KINDS)('cache-manager caches a listed DTO as an instance, and logs an unlisted one, on %s', async (kind) => {
+  const app = await deploy(kind)
+  const { manager, UserDto } = await app.run(`${recipe('cache-manager')}return { manager, UserDto }`)
+  expect(await manager.wrap('user:7', async () => 'reloaded', 60_000)).toStrictEqual(new UserDto())
+  expect(app.errors()).toBe('')
+  class PostDto {}
+  expect(await manager.wrap('post:7', async () => new PostDto(), 60_000)).toBeInstanceOf(PostDto)
+  expect(await manager.wrap('post:7', async () => 'reloaded', 60_000)).toBe('reloaded')
+  expect(app.errors()).toMatch(/PostDto.*`classes`/)
 })
 
 itOnRedis("cache-manager's wrap returns the loader's result while Redis is down", async () => {
   const app = await deploy('Redis')
-  const manager = await app.run(`${recipe('createCache')}return manager`)
+  const manager = await app.run(`${recipe('cache-manager')}return manager`)
   await app.redis!.stop()
   expect(await manager.wrap('user:8', async () => 'Grace', 60_000)).toBe('Grace')
 })

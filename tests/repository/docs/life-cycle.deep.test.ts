@@ -4,7 +4,7 @@ import { Agent, createServer, get, type IncomingMessage, type ServerResponse } f
 import type { AddressInfo } from 'node:net'
 import { text } from 'node:stream/consumers'
 import type { Cache } from '@mtaio/core'
-import { withCache } from '@mtaio/decorators'
+import { memoize } from '@mtaio/decorators'
 import { createCache } from '@mtaio/distributed'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { KINDS, sharedCaches } from '../../integrations/adapters/shared-cache.js'
@@ -23,7 +23,7 @@ it.runIf(KINDS.includes('Redis')).each([
     const run = async (source: () => Promise<string>) => {
       const cache = await evaluate<Cache>(recipe, { createCache, process })
       await cache.start()
-      return withCache(cache, { namespace: NODE_ENV })(source)().finally(() => cache.close())
+      return memoize(cache, source, { namespace: NODE_ENV })().finally(() => cache.close())
     }
     await run(async () => 'first')
     expect(await run(async () => 'edited')).toBe(expected)
@@ -42,7 +42,9 @@ describe.each(KINDS)('graceful shutdown with %s', (kind) => {
     const agent = new Agent({ keepAlive: true, maxSockets: 1 })
     const process = new EventEmitter()
     const setTimeout = vi.fn((_callback: () => void) => ({ unref() {} }))
-    await evaluate(blockWith('frameworks.md', 'SIGTERM'), { process, server, cache, setTimeout })
+    // Nothing else is running once the pool has ended. shutdown.deep.test.ts covers a real process and pool.
+    const pool = { end: async () => process.emit('beforeExit') }
+    await evaluate(blockWith('frameworks.md', 'SIGTERM'), { process, server, cache, pool, setTimeout })
     const request = async (): Promise<string> => {
       const [response] = await once(get({ host: '127.0.0.1', port, agent }), 'response')
       return text(response as IncomingMessage)

@@ -2,7 +2,7 @@
 /** Runs the recipes in docs/sessions.md and docs/counters.md, and the advice in docs/production.md that affects them. */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { type Cache, CacheLockError, withLock } from '@mtaio/core'
+import { type Cache, withLock } from '@mtaio/core'
 import { createCache } from '@mtaio/distributed'
 import { CacheConnectionError } from '@mtaio/exceptions'
 import { describe, expect, it, vi } from 'vitest'
@@ -43,7 +43,7 @@ function limitersIn(cache: Cache) {
 async function runJob(page: string, cache: Cache, sendNewsletter: () => unknown): Promise<unknown[]> {
   const errors: unknown[] = []
   const console = { error: (error: unknown) => errors.push(error) }
-  await evaluate(recipe(page, 'sendNewsletter'), { cache, sendNewsletter, withLock, CacheLockError, console })
+  await evaluate(recipe(page, 'sendNewsletter'), { cache, sendNewsletter, withLock, console })
   return errors
 }
 
@@ -122,6 +122,14 @@ describe.each(BACKENDS)('on %s', (backend) => {
     expect(await runJob(page, two, send)).toEqual([])
     gate.open()
     expect([await running, send.mock.calls.length]).toEqual([[], 1])
+  })
+
+  it("the cron job isn't repeated by a server that starts after it has finished, until the next interval", async () => {
+    const [one, two] = await twoClients()
+    const send = vi.fn()
+    for (const cache of [one, two]) expect(await runJob('sessions.md', cache, send)).toEqual([])
+    expect(send).toHaveBeenCalledOnce()
+    expect((await one.namespace('cron').ttl('daily-newsletter'))! / 3600).toBeCloseTo(12, 1)
   })
 
   it('the examples of withLock exclude other clients, and release the lock if the function fails', async () => {
@@ -207,6 +215,7 @@ describe.runIf(requireRedis())('on one Redis server', () => {
     await logOutEverywhere(7)
     expect([await sessions.has('ada'), await (await limitersIn(cache)).limit('ada')]).toEqual([false, 0])
     expect(await runJob('sessions.md', cache, () => {})).toEqual([])
+    expect(await withLock(cache, 'report', () => 'locked')).toBe('locked')
   })
 
   it('logins and logouts hold at each step of an encryption key rotation', async () => {

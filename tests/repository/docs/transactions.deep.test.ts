@@ -1,0 +1,39 @@
+// @vitest-environment-options { "needsSqlite": true }
+/** Runs the recipe in docs/transactions.md that keeps an entry's TTL and tags. */
+import type { Cache } from '@mtaio/core'
+import { describe, expect, it } from 'vitest'
+import { BACKENDS, startBackend } from '#kit/clients/every-backend.js'
+import { blockWith, evaluate } from './printed.js'
+
+const DAY = 86_400
+
+const addPointsIn = (accounts: Cache) =>
+  evaluate<(key: string, points: number) => Promise<void>>(
+    `${blockWith('transactions.md', 'getEntry')}return addPoints`,
+    { accounts },
+  )
+
+describe.each(BACKENDS)('a transaction that copies the TTL and tags, on %s', (backend) => {
+  it.each([1, 400, Infinity])('keeps both through concurrent updates, with a TTL of %d days', async (days) => {
+    const connect = await startBackend(backend)
+    const cache = connect()
+    const clients = [await addPointsIn(cache), await addPointsIn(connect())]
+    await cache.set('ada', 0, { ttl: days === Infinity ? days : `${days}d`, tags: ['team:1'] })
+    await Promise.all(Array.from({ length: 6 }, (_, index) => clients[index % 2]!('ada', 5)))
+    const { value, ttl, tags } = (await cache.getEntry('ada'))!
+    expect([value, tags]).toEqual([30, ['team:1']])
+    expect(ttl / DAY).toBeCloseTo(days)
+    await cache.deleteByTag('team:1')
+    expect(await cache.has('ada')).toBe(false)
+  })
+
+  it("doesn't restore an entry whose tag is invalidated before the commit", async () => {
+    const connect = await startBackend(backend)
+    const [cache, other] = [connect(), connect()]
+    await cache.set('ada', 0, { tags: ['team:1'] })
+    const getEntry = cache.getEntry.bind(cache)
+    Object.assign(cache, { getEntry: (key: string) => getEntry(key).finally(() => other.deleteByTag('team:1')) })
+    await (await addPointsIn(cache))('ada', 5)
+    expect(await other.has('ada')).toBe(false)
+  })
+})
