@@ -190,6 +190,8 @@ describe.runIf(HAS_POSTGRES)('cacheQueries falls back to the database', () => {
       process.kill(walWriter, 'SIGKILL')
     }
     await eventually(() => server.psql('select pg_last_wal_replay_lsn() is not null').catch(String)).toBe('t')
+    // Reuse the lost transaction IDs before the next poll, so that the snapshot alone doesn't reveal the crash.
+    await server.psql('do $$ begin for i in 1..100 loop perform pg_current_xact_id(); commit; end loop; end $$')
     await eventually(() => db.sync().then(() => 'polled', String)).toBe('polled')
     expect(await server.psql(NAME, database.name), 'the crash must lose the rename').toBe('Ada')
     await eventually(() => warm(NAME).catch(String)).toBe('hit')
