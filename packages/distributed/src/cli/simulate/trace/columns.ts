@@ -132,7 +132,7 @@ export function parseEntrySize(cell: string): number {
       `the size ${quote(cell)} may have decimals or a thousands separator: write whole bytes without a dot`,
     )
   }
-  const isGrouped = /^\d{1,3}([,.'’\s]\d{3})+$/.test(cell)
+  const isGrouped = /^\d{1,3}([,.'\u2019\s]\d{3})+$/.test(cell)
   const size = parseByteSize(isGrouped ? cell.replace(/\D/g, '') : cell.replace(/^\+|,0{1,2}$/g, ''))
   if (size !== undefined && (Number.isInteger(size) || hasByteUnit(cell))) return Math.round(size)
   throw new Error(`${quote(cell)} is not a size in whole bytes: check --size-column`)
