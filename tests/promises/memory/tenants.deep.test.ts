@@ -11,11 +11,13 @@ import {
   type Cache,
   type LoadContext,
   type NamespaceOptions,
+  type SyncCache,
   verifyHits,
   withLock,
 } from '@mtaio/core'
 import { findNamespace, scopes } from '@mtaio/core/engine'
 import { withCache } from '@mtaio/decorators'
+import type { SharedCache } from '@mtaio/distributed'
 import { describe, expect, it, vi } from 'vitest'
 import { BACKENDS, startBackend } from '#kit/clients/every-backend.js'
 
@@ -177,6 +179,17 @@ const SCENARIOS: Record<string, Scenario> = {
     await step((t) => t.get('a'))
     await step((t) => t.get('b').finally(() => t.close()))
     expect(held.getStats().misses).toBe(2)
+  },
+
+  async 'keeps an object that was derived from a handle usable'({ step, open, collect }) {
+    const derive = (handle: Cache) =>
+      'sync' in handle ? (handle.sync as SyncCache) : (handle as SharedCache).with({ timeout: '1m' })
+    const derived = derive(open())
+    await step((t) => t.get('a'))
+    await derived.get('b')
+    await collect()
+    expect(open().getStats().misses).toBe(2)
+    await derived.close()
   },
 
   async 'lets one request at a time hold a lock'({ step, open, collect }) {
