@@ -25,11 +25,20 @@ it('the Express example counts visits per session and applies a rate limit', asy
   expect(second.headers.get('x-ratelimit-remaining')).toBe('98')
 })
 
-it('the Next.js example serves the same cached page on repeated requests', async () => {
+it('the Next.js example serves the same cached page until its action revalidates it', async () => {
   const url = await start('next')
   const time = async () => /<p>(.*?)<\/p>/.exec(await (await fetch(url)).text())![1]
   await expect.poll(time).toMatch(/^\d{4}-/)
-  expect(await time()).toBe(await time())
+  const first = await time()
+  expect(await time()).toBe(first)
+
+  // Submit the form as a browser without JavaScript would. A hidden field's name identifies the action.
+  const body = new FormData()
+  body.set(/name="(\$ACTION_ID_\w+)"/.exec(await (await fetch(url)).text())![1]!, '')
+  const response = await fetch(url, { method: 'POST', body, headers: { origin: new URL(url).origin } })
+  await response.text()
+  expect(response.status).toBe(200)
+  expect(Date.parse(await time())).toBeGreaterThan(Date.parse(first))
 })
 
 it("the NestJS example caches a service's result until its row is deleted", async () => {
