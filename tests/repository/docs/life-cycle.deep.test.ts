@@ -9,6 +9,7 @@ import { createCache } from '@mtaio/distributed'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { KINDS, sharedCaches } from '../../integrations/adapters/shared-cache.js'
 import { blockWith, evaluate } from './printed.js'
+import { spanWith } from './run-recipe.js'
 
 const caches = sharedCaches()
 
@@ -18,7 +19,7 @@ it.runIf(KINDS.includes('Redis')).each([
 ])(
   'with the documented %s setup, a memoized function returns the %s result after a code edit',
   async (NODE_ENV, expected) => {
-    const recipe = blockWith('frameworks.md', 'enabled:').replace(/^import.*export const cache =/s, 'return')
+    const recipe = `return createCache(process.env.CACHE_URL, ${spanWith('frameworks.md', 'enabled:')})`
     const process = { env: { NODE_ENV, CACHE_URL: caches.redis().address } }
     const run = async (source: () => Promise<string>) => {
       const cache = await evaluate<Cache>(recipe, { createCache, process })
