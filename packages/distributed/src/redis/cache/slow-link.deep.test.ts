@@ -132,10 +132,17 @@ describe.runIf(requireRedis())('reading large replies over a slow link', () => {
 describe.runIf(requireRedis())("work that a caller awaits doesn't get the longer timeout of background work", () => {
   const mtaio = useCommand()
 
-  /** Opens a link whose connections respond after three seconds, which is soon enough for background work. */
+  /** Opens a link that stalls for three seconds after the first command, which background work would outlast. */
   async function openLateLink(): Promise<FaultProxy> {
     const link = await openLink(await startRedisServer())
-    link.firstDelay = 3000
+    const stall = { what: 'silence', direction: 'replies' } as const
+    link.begin(stall)
+    let timer: NodeJS.Timeout | undefined
+    link.refuse = () => {
+      timer ??= setTimeout(() => link.end(stall), 3000)
+      return undefined
+    }
+    closeAfterTest(() => clearTimeout(timer))
     return link
   }
 
