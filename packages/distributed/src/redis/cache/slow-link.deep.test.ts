@@ -5,7 +5,7 @@ import { CacheTimeoutError } from '@mtaio/exceptions'
 import { Redis } from 'ioredis'
 import { createClient } from 'redis'
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
-import { numbered } from '#kit/clients/cache-files.js'
+import { numbered, storeOf } from '#kit/clients/cache-files.js'
 import { openCache, openCacheWithFixedIds } from '#kit/clients/open-cache.js'
 import { useCommand } from '#kit/clients/run-command.js'
 import { infoOf } from '#kit/clients/server-keys.js'
@@ -22,6 +22,7 @@ import {
 import { shortForm } from '../../../../core/test-support/short-form.js'
 import { contractCases } from '../../../test-support/contract.js'
 import { DistributedCache, type DistributedCacheOptions, migrate } from '../../index.js'
+import type { RedisStore } from '../store/redis-store.js'
 
 const HOST = '127.0.0.1'
 const WITHOUT_INFO = [...IN_MEMORY, '--rename-command', 'INFO', '']
@@ -66,6 +67,12 @@ describe.runIf(requireRedis()).each(Object.entries(CONNECTIONS))('a new client t
   ])('gets a hit from getOrSet with a $timeout ms timeout, $roundTrip ms away', async ({ timeout, roundTrip }) => {
     const cache = await open(timeout, { roundTrip })
     await vi.waitFor(async () => expect(await cache.getOrSet('key', () => 'loaded')).toBe('stored'), SOON)
+  })
+
+  it('becomes ready after one call that timed out, without further calls', async () => {
+    const cache = await open(100, { roundTrip: 60 })
+    expect(await cache.getOrSet('key', () => 'loaded')).toBe('loaded')
+    await vi.waitFor(() => expect((storeOf(cache) as RedisStore).replicas.readiness.isReady).toBe(true), SOON)
   })
 
   it('starts although connecting takes longer than operationTimeout', async () => {
