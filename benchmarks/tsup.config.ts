@@ -5,8 +5,8 @@ const BUNDLED = ['test-support', 'measure/random', 'faults/history']
 const COMMON: Options = { format: 'esm', target: 'node20', outDir: 'dist', silent: true }
 
 /**
- * Node 20 runs no TypeScript, so each file becomes one of JavaScript in `dist/`. Packages are not bundled: contenders are
- * measured from `node_modules` as their users have them.
+ * Node.js 20 can't run TypeScript, so each file is compiled to JavaScript in `dist/`. Packages aren't bundled, so that
+ * each library is measured as it's installed in `node_modules`.
  */
 export default defineConfig([
   {

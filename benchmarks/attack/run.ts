@@ -15,16 +15,16 @@ import { markdownTable } from '../report/markdown-table.js'
 
 const COUNT = 20_000
 const ROUNDS = 3
-/** Loads under way at once. A flooded `Map` of them takes seconds, which grow with the square. */
+/** The number of concurrent loads. With a flooded `Map`, they take seconds, and the time grows quadratically. */
 const LOADS = 8000
-/** A flooded table takes many times as long, a cache that has changed to a safer hash two to three times. */
+/** The highest acceptable slowdown. Switching to a safer hash costs 2–3×, and a flooded table costs far more. */
 const BOUND = 5
 
 const list = <T>(count: number, item: (index: number) => T): T[] =>
   Array.from({ length: count }, (_, index) => item(index))
 const ordinary = (index: number) => `session:${100_000_000 + index}`
 
-/** The keys that the cache holds before: all of one form, or of many forms. */
+/** The keys that are cached before the attack, in either one format or several. */
 const SEEN: Readonly<Record<string, readonly string[]>> = {
   'running numbers': list(5000, ordinary),
   'mixed forms': list(5000, (index) => [ordinary(index), `${index * 7919}`, `/${index}/orders?page=1`][index % 3]),
@@ -32,7 +32,7 @@ const SEEN: Readonly<Record<string, readonly string[]>> = {
 
 const ATTACKS: Readonly<Record<string, readonly string[]>> = {
   ordinary: list(COUNT, (index) => ordinary(index + 5000)),
-  // V8 derived the hash of these from their value alone until 2026: one bucket of a `Map` holds them all.
+  // Until 2026, V8 hashed numeric strings without a seed, so these all land in one bucket of a `Map`.
   'digits, one bucket of a Map': list(COUNT, (index) => `${index * 65_536}`),
   'alike in the last 12 characters': list(
     COUNT,
@@ -46,8 +46,8 @@ const ATTACKS: Readonly<Record<string, readonly string[]>> = {
 }
 
 /**
- * A hash that joins characters by XOR, each shifted further, is the same for keys whose differences cancel out, whatever its
- * seed is. Keys for each pair among the last six characters, and for the shifts of `key-index.ts`.
+ * Returns keys that collide in a hash that combines characters with shifts and XOR, regardless of its seed. They cover
+ * every pair of the last six characters, using the shift amounts in `key-index.ts`.
  */
 function cancelling(): string[] {
   const pairs = list(36, (pair) => [Math.floor(pair / 6), pair % 6]).filter(([one, other]) => one !== other)
@@ -61,7 +61,7 @@ function cancelling(): string[] {
   })
 }
 
-/** Milliseconds of processor time of each call for all keys. */
+/** Returns the CPU time that each method takes for all the keys, in ms. */
 async function timesOf(keys: readonly string[], seen: readonly string[]): Promise<Record<string, number>> {
   const cache = new TTLCache<number>({ maxSize: 100_000 })
   const { sync } = cache

@@ -3,9 +3,9 @@ import { execFile } from 'node:child_process'
 
 /** How long a process may take. */
 const LIMIT_MS = 60_000
-/** How long a process may take to end by itself after its answer. */
+/** How long a process has to exit on its own after printing its result. */
 const END_MS = 10_000
-/** Seconds: ending earlier is ending at once. */
+/** An exit that takes less than this many seconds counts as immediate. */
 const LATE_S = 2
 
 export const NO_CALL = '–'
@@ -14,11 +14,11 @@ export interface Question {
   readonly library: string
   /** The probes of one process, which all use real or fake time. */
   readonly probes: readonly string[]
-  /** Whether the process must end by itself after its answer. */
+  /** Whether the process must exit on its own after printing its result. */
   readonly exits: boolean
 }
 
-/** @param worker - the file of the probing process */
+/** @param worker - the path of the worker script */
 export function ask(worker: string, { library, probes, exits }: Question): Promise<string[]> {
   return new Promise((resolve) => {
     let answered = 0
@@ -55,7 +55,7 @@ export function ask(worker: string, { library, probes, exits }: Question): Promi
   })
 }
 
-/** Asks all, a few at a time; answers in the order of the questions. */
+/** Runs the probe processes with limited concurrency, and returns the results in the order of `questions`. */
 export async function askAll(worker: string, questions: readonly Question[], atOnce: number): Promise<string[][]> {
   const cells: string[][] = []
   let next = 0

@@ -5,11 +5,11 @@ import { ManualClock } from '@mtaio/core/testing'
 const MAX_DELAY = 2 ** 31 - 1
 
 export interface FakeTime {
-  /** For libraries that are given their clock. */
+  /** For libraries that accept a custom clock. */
   readonly clock: Required<Clock>
   /** Milliseconds since the epoch. */
   wallClock(): number
-  /** Moves time; timers that come due fire on the way, and what they promised is awaited. */
+  /** Advances time, fires the timers that come due, and lets their promise callbacks run. */
   advance(ms: number): Promise<void>
 }
 
@@ -52,7 +52,7 @@ export function fakeTime(): FakeTime {
   function timer(start: (rearm: (fire: () => void, delay: number) => void) => void) {
     let cancel = () => {}
     const arm = (fire: () => void, delay: number) => {
-      // As Node does: what is too long, or no number, is a millisecond.
+      // As in Node.js, a delay that's out of range or not a number becomes 1 ms.
       cancel = clock.setTimer(fire, delay >= 1 && delay <= MAX_DELAY ? Math.trunc(delay) : 1)
     }
     start(arm)
@@ -69,14 +69,14 @@ export function fakeTime(): FakeTime {
     return handle
   }
 
-  /** Turns of the event loop, for promises that timers began. */
+  /** Waits for two event loop iterations, so that promises started by timers can settle. */
   const settle = () => new Promise<void>((resolve) => realImmediate(() => realImmediate(resolve)))
   return {
     clock,
     wallClock,
     async advance(ms) {
       await settle()
-      // Days of a timer that fires each second would take too long: what is set on the way is a little late.
+      // Firing a one-second timer for days would take too long, so timers set during this jump get a minimum delay.
       finest = ms / 10_000
       manual.advance(ms)
       finest = 0

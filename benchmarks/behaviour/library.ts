@@ -16,7 +16,7 @@ export interface Wishes {
   readonly onRemoved?: (key: string, reason: string | undefined) => void
 }
 
-/** The calls of a cache, synchronous or not. */
+/** The methods of the cache under test. Each can be synchronous or asynchronous. */
 export interface Subject {
   get?(key: string): unknown
   /** @param ttl - in the library's own unit */
@@ -33,25 +33,27 @@ export interface Subject {
 export type Memoized = (...args: unknown[]) => unknown
 
 export interface Library {
-  /** As the table has it. */
+  /** The column heading in the results table. */
   readonly name: string
-  /** The npm packages, the one asked first. */
+  /** The library's npm packages. The table shows the version of the first one. */
   readonly packages: readonly string[]
-  /** What a number for a TTL means by the documentation. */
+  /** The documented unit of a numeric TTL. */
   readonly unit?: 's' | 'ms'
-  /** Whether a `set` takes a TTL or only the cache as a whole; absent where there is none. */
+  /**
+   * Whether the TTL can be passed to `set`, or only configured for the whole cache. Omitted if TTLs are unsupported.
+   */
   readonly ttl?: 'set' | 'cache'
   /** A note for readers of the table. */
   readonly note?: string
   /** Whether it reports evicted and expired entries. */
   readonly removals?: true
   open?(wishes: Wishes, time: FakeTime | undefined): Awaitable<Subject>
-  /** One function, cached by its arguments. */
+  /** Memoizes a function by its arguments. */
   memoize?(fn: Memoized): Awaitable<Memoized>
-  /** Two functions cached in one cache, where a cache can take several. */
+  /** Memoizes two functions in the same cache, if the library allows that. */
   memoizeBoth?(one: Memoized, other: Memoized): Awaitable<readonly [Memoized, Memoized]>
   /** A cache on the Redis server at `url`, through the library's usual driver. */
   onRedis?(url: URL): Subject
-  /** A cache with a listener to an event of each `set`. */
+  /** Opens a cache that calls `listener` on every `set`. */
   listening?(listener: () => void): Awaitable<Subject>
 }

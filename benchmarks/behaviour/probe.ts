@@ -3,15 +3,15 @@ import type { FakeTime } from './fake-time.js'
 import type { Library, Subject } from './library.js'
 
 export interface Probe {
-  /** As `--only` and the results have it. */
+  /** Identifies the probe in `--only` and in the stored results. */
   readonly id: string
-  /** As the table has it. */
+  /** The row label in the results table. */
   readonly title: string
-  /** Whether time stands still, but for what the probe moves. */
+  /** Whether the probe uses a fake clock, which it advances manually. */
   readonly fakeTime?: boolean
-  /** Whether the answer is how the process ends by itself. */
+  /** Whether the probe tests that the process exits on its own. */
   readonly exits?: boolean
-  /** The cell; `undefined` where the library has no such call. */
+  /** Returns the text of the table cell, or `undefined` if the library lacks a required method. */
   run(library: Library, time: FakeTime): Promise<string | undefined>
 }
 
@@ -35,7 +35,7 @@ export async function outcomeOf(call: () => unknown): Promise<Outcome> {
 
 export const threw = (outcome: Outcome): outcome is Threw => 'error' in outcome
 
-/** Stores a value as the library's users do: by `set`, else by loading it. */
+/** Stores a value with `set`, or with `getOrSet` if the library has no `set`. */
 export async function put(subject: Subject, key: string, value: unknown, ttl?: number): Promise<void> {
   if (subject.set) await subject.set(key, value, ttl)
   else await subject.getOrSet!(key, () => value)
@@ -43,7 +43,7 @@ export async function put(subject: Subject, key: string, value: unknown, ttl?: n
 
 class Absent extends Error {}
 
-/** What a reader gets; `undefined` if there is nothing. */
+/** Returns the cached value, or `undefined` on a miss. */
 export async function held(subject: Subject, key: string): Promise<unknown> {
   if (subject.get) return (await subject.get(key)) ?? undefined
   try {
@@ -56,7 +56,7 @@ export async function held(subject: Subject, key: string): Promise<unknown> {
   }
 }
 
-/** A load that ends when the probe says so. */
+/** Creates a loader that stays pending until the probe calls `finish`. */
 export function slowLoad(): { load: () => Promise<unknown>; finish(value: unknown): void; began: Promise<void> } {
   let finish = (_value: unknown): void => {}
   let begin = (): void => {}
@@ -73,10 +73,10 @@ export function slowLoad(): { load: () => Promise<unknown>; finish(value: unknow
   return { load, finish: (value) => finish(value), began }
 }
 
-/** Milliseconds in the library's unit. */
+/** Converts milliseconds to the library's TTL unit. */
 export const inUnit = (library: Library, ms: number): number => (library.unit === 's' ? ms / 1000 : ms)
 
-/** Opens a cache and stores `v` under `k` for a TTL, given to the set where it takes one, else to the cache. */
+/** Opens a cache and stores `v` under `k`. The TTL is passed to `set` if possible, and otherwise to the cache. */
 export async function openWithTtl(library: Library, ttl: number, time: FakeTime): Promise<Subject> {
   if (library.ttl === 'cache') {
     const subject = await library.open!({ ttl }, time)

@@ -21,7 +21,7 @@ function chosen(all: readonly string[], list: string | undefined, what: string):
   return all.filter((name) => names.includes(name))
 }
 
-/** Of what is installed: beside this file's package, else at the workspace's root. */
+/** Returns a package's installed version, looking in `benchmarks/` first and then in the workspace root. */
 async function versionOf(name: string): Promise<string> {
   for (const root of ['../../', '../../../']) {
     const manifest = new URL(`${root}node_modules/${name}/package.json`, import.meta.url)
@@ -54,5 +54,5 @@ if (probes.length === PROBES.length && names.length === LIBRARY_NAMES.length) {
   const path = new URL('../../results/behaviour.json', import.meta.url)
   await writeFile(path, `${JSON.stringify(results, undefined, 2)}\n`)
 }
-// A library that keeps the process alive was read here, too.
+// This process imported the libraries too, and one of them could keep it alive.
 process.exit(0)

@@ -3,19 +3,19 @@ import { type Align, markdownTable } from '../report/markdown-table.js'
 
 export interface Column {
   readonly library: string
-  /** Of the package asked. */
+  /** The version of the library's main package. */
   readonly version: string
-  /** By probe. */
+  /** The results by probe ID. */
   readonly cells: Readonly<Record<string, string>>
 }
 
-/** What is kept of a run. */
+/** The format of `results/behaviour.json`. */
 export interface Results {
   readonly node: string
   readonly columns: readonly Column[]
 }
 
-/** @param probes - the rows: their names in `cells`, and their titles */
+/** @param probes - one per row. Each `id` is a key in a column's `cells`. */
 export function tableOf(
   probes: readonly { readonly id: string; readonly title: string }[],
   { columns }: Results,

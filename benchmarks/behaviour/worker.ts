@@ -15,7 +15,7 @@ let unhandled = 0
 process.on('unhandledRejection', () => unhandled++)
 process.on('uncaughtException', () => unhandled++)
 const later = setTimeout
-// Before the library is read: it may keep what it finds.
+// Install the fake clock before importing the library, which may keep references to the global timers.
 const time = probes[0]!.fakeTime ? fakeTime() : undefined
 
 async function cellOf(probe: Probe): Promise<string | null> {

@@ -33,7 +33,7 @@ export class Customers {
     }
   }
 
-  /** All customers visit at once until the routes are used up, so each opens a connection. Failures do not matter yet. */
+  /** Requests the routes with all customers concurrently, so that each opens a connection. Failures are ignored. */
   async warmUp(routes: readonly Route[]): Promise<void> {
     const rest = routes.values()
     const browse = async (customer: number): Promise<void> => {
@@ -48,13 +48,16 @@ export class Customers {
       const prices = await this.#pricesFrom(customer, route)
       return { began, ended: performance.now(), prices }
     } catch (error) {
-      // Addresses and details would make each failure a cause of its own.
+      // Failures are grouped by message, so remove the address and truncate the details.
       const failure = (error as Error).message.replace(/127\.0\.0\.1:\d+/g, 'the server').slice(0, CAUSE_LENGTH)
       return { began, ended: performance.now(), prices: [], failure }
     }
   }
 
-  /** Returns how many have lost a session. All visit once more for that, as some have not been back since the trouble. */
+  /**
+   * Returns how many customers lost their session. Each makes one more request, because some haven't made one since the
+   * incident.
+   */
   async countLogouts(): Promise<number> {
     const visits = [...this.#cookies.keys()].map((each) => this.visit(each, ['GET', '/account'], performance.now()))
     await Promise.all(visits)
@@ -79,7 +82,7 @@ export class Customers {
   async #send(customer: number, [method, path]: Route): Promise<Answer> {
     const headers = { 'x-customer': `customer ${customer}`, cookie: this.#cookies[customer] ?? '' }
     const answer = await exchange({ host: '127.0.0.1', port: this.#port, agent: this.#agent, method, path, headers })
-    // Only a login makes a session. Other answers at most repeat a cookie that may have been replaced since.
+    // Only a login creates a session. A cookie in any other response may have been replaced by a later login.
     if (path === '/login' && answer.status === 200) this.#cookies[customer] = answer.cookie ?? this.#cookies[customer]
     return answer
   }

@@ -2,7 +2,7 @@
 import pg from 'pg'
 
 export const POOL_SIZE = 10
-/** What `followPostgres` and its migration are given. */
+/** The tables and tag columns to pass to `followPostgres` and `postgresSetup`. */
 export const TABLES = { products: ['id'], reviews: ['product_id'] }
 
 export interface Product {
@@ -42,7 +42,7 @@ export async function raisePrice(connection: Connection, id: number): Promise<nu
 export class Database {
   readonly url: string
   readonly pool: pg.Pool
-  /** How often a product or its reviews were asked for. A query counts when it joins the pool's queue. */
+  /** The number of product and review queries, including those still waiting for a connection. */
   queries = 0
   /** How long each of those queries takes. They are instant until the cache is warm. */
   querySeconds = 0
@@ -81,7 +81,7 @@ export class Database {
     await Promise.all(Array.from({ length: POOL_SIZE }, () => this.pool.query('select pg_sleep($1)', [seconds])))
   }
 
-  /** The server sleeps after it has taken its snapshot, so a row can change while its old version is on the way. */
+  /** The query sleeps after taking its snapshot, so the row can change before the stale result arrives. */
   async #select<R extends object>(connection: Connection, columns: string, rest: string, id: number): Promise<R[]> {
     this.queries++
     const text = `with pause as materialized (select pg_sleep($2)) select ${columns} from pause, ${rest}`

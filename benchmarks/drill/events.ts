@@ -5,24 +5,24 @@ import { command, type RedisServer, startRedisServer } from '../test-support.js'
 
 /** What an event can act on. */
 export interface Stage {
-  /** An event that starts another server puts it here. */
+  /** An event that restarts Redis replaces this with the new server. */
   redis: RedisServer
   fillPool(seconds: number): Promise<void>
-  /** Raises the price of a product that customers look at, without the shop. */
+  /** Raises a product's price directly in the database, as an external writer would. */
   raisePriceElsewhere(): Promise<void>
 }
 
 export interface DrillEvent {
   readonly title: string
-  /** How long the trouble lasts. */
+  /** How long the incident lasts. */
   readonly seconds: number
   /** Multiplies the requests per second of the whole run. */
   readonly traffic?: number
-  /** Multiplies them while the trouble lasts. */
+  /** Multiplies the requests per second during the incident only. */
   readonly burst?: number
-  /** Whether it keeps the pool busy, so that it matters whether polls wait in it. */
+  /** Whether the event exhausts the connection pool, which delays polls that share the pool. */
   readonly fillsPool?: boolean
-  /** Resolves when it has undone what it did. */
+  /** Causes the incident, and resolves when it's over. */
   cause?(stage: Stage, seconds: number): Promise<void>
 }
 
@@ -59,7 +59,7 @@ async function restartRedis(stage: Stage, seconds: number): Promise<void> {
   stage.redis = await startRedisServer({ port: stage.redis.port })
 }
 
-/** The limit lies well below what the server holds, so that a few deletions do not end the event early. */
+/** Sets `maxmemory` to half of the current usage, so that a few deletions don't end the incident early. */
 async function fillRedis({ redis }: Stage, seconds: number): Promise<void> {
   const used = Number((await infoOf(redis)).used_memory)
   await command(redis, 'CONFIG', 'SET', 'maxmemory-policy', 'noeviction')

@@ -4,7 +4,7 @@ import { count } from '../report/numbers.js'
 import type { Outcome } from './trial.js'
 
 export interface DrillResults {
-  /** The title of an event → the title of a contender → how it fared. */
+  /** The outcomes by event title, and then by contender title. */
   readonly events: Readonly<Record<string, Readonly<Record<string, Outcome>>>>
 }
 

@@ -62,14 +62,14 @@ function contendersFor({ fillsPool }: DrillEvent): ContenderName[] {
   return CONTENDER_NAMES.filter((name) => fillsPool || name !== 'mtaio-shared-pool')
 }
 
-/** Deals the contenders out, so that the two of mtaio, which take the most CPU time, are the first to be parted. */
+/** Splits the contenders into groups round-robin, which separates the two mtaio shops. They use the most CPU time. */
 function groupsOf(contenders: ContenderName[], { traffic = 1, burst = 1 }: DrillEvent): ContenderName[][] {
   const groupSize = Math.max(1, Math.floor(MAX_TOTAL_RATE / (options.rate * traffic * burst)))
   const groups = Math.ceil(contenders.length / groupSize)
   return Array.from({ length: groups }, (_, group) => contenders.filter((_name, index) => index % groups === group))
 }
 
-/** Also prints how busy the machine was: near 100 %, slow requests say more about it than about a cache. */
+/** Runs the trials concurrently and prints CPU utilization. Near 100%, the machine itself causes slow requests. */
 async function runSideBySide(contenders: ContenderName[], event: DrillEvent): Promise<Outcome[]> {
   const trials = await Promise.all(contenders.map((name) => prepareTrial(name, event, settings)))
   const [began, idleBefore] = [performance.now(), idleMsPerCore()]

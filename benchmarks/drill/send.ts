@@ -5,7 +5,7 @@ import { SLOW_MS, type Tally } from './tally.js'
 import type { PlannedRequest } from './traffic.js'
 
 export interface Sending {
-  /** The time from which the plan counts. */
+  /** The start of the incident. Each request's `due` time is relative to this. */
   readonly origin: number
   /** From this time on, the rest of the plan is dropped as soon as the shop has recovered. */
   readonly earliestEnd: number
@@ -13,10 +13,10 @@ export interface Sending {
   readonly tally: Tally
 }
 
-/** Resolves when all requests that were sent have been answered or given up. */
+/** Resolves when every request that was sent has completed or timed out. */
 export async function sendRequests(plan: readonly PlannedRequest[], sending: Sending): Promise<void> {
   const { origin, earliestEnd, customers, tally } = sending
-  /** The oldest comes first. */
+  /** The requests in flight, oldest first. */
   const unanswered = new Map<PlannedRequest, Promise<void>>()
 
   async function send(request: PlannedRequest): Promise<void> {

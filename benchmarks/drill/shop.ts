@@ -79,12 +79,12 @@ export function createShop(cache: Contender, database: Database): Express {
   return app
 }
 
-/** express-session would save after the answer has begun, when a failure can no longer be told to the customer. */
+/** Saves explicitly. express-session would only save after the response has started, too late to report a failure. */
 function save(current: session.Session): Promise<unknown> {
   return promisify(current.save).call(current)
 }
 
-/** A session that cannot be renewed is reported after its request was answered. That request has not failed. */
+/** A failure to renew a session arrives after the response has started, so it doesn't fail the request. */
 const answerWithError: ErrorRequestHandler = (error, _request, response, _next) => {
   if (!response.headersSent) response.status(500).send(`${error.name}: ${error.message}`)
 }

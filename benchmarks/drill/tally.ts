@@ -4,7 +4,7 @@ import type { Product } from './database.js'
 export type Price = Pick<Product, 'id' | 'price'>
 
 export interface Visit {
-  /** When the request was due. Waiting to be sent counts as waiting for the shop. */
+  /** When the request was scheduled. Any delay in sending it counts toward its latency. */
   readonly began: number
   readonly ended: number
   readonly prices: readonly Price[]
@@ -19,14 +19,16 @@ export interface Counts {
   readonly failures: Readonly<Record<string, number>>
   /** Requests that were answered, but after more than `SLOW_MS`. */
   readonly slow: number
-  /** Answers with at least one stale price. */
+  /** Responses with at least one stale price. */
   readonly stale: number
-  /** From the end of the trouble to the last request that failed, was slow or was stale. Absent if those went on. */
+  /**
+   * The time from the end of the incident to the last failed, slow, or stale request. Omitted if they never stopped.
+   */
   readonly secondsToRecover?: number
 }
 
 export const SLOW_MS = 1000
-/** A shop has recovered once no request has come to harm for this long. */
+/** A shop has recovered once no request has failed, been slow, or been stale for this long. */
 export const CALM_MS = 3000
 
 export class Tally {
@@ -36,7 +38,7 @@ export class Tally {
   readonly #counts = { requests: 0, failed: 0, slow: 0, stale: 0 }
   #lastHarm = Number.NEGATIVE_INFINITY
 
-  /** @param graceMs - for how long after a change the old price is not yet stale */
+  /** @param graceMs - how long the previous price is still acceptable after a change */
   constructor(graceMs: number) {
     this.#graceMs = graceMs
   }
@@ -54,7 +56,7 @@ export class Tally {
     if (isSlow || isStale || failure !== undefined) this.#lastHarm = Math.max(this.#lastHarm, began)
   }
 
-  /** @param at - when the writer learnt that the change was committed */
+  /** @param at - when the writer received confirmation of the commit */
   addChange({ id, price }: Price, at: number): void {
     this.#changes.set(id, [...(this.#changes.get(id) ?? []), { price, at }])
   }
@@ -63,7 +65,7 @@ export class Tally {
     return this.#lastHarm <= time - CALM_MS
   }
 
-  /** @param deadline - the shop has not recovered unless it was calm by then */
+  /** @param deadline - the time by which the shop must have recovered */
   count(troubleEnded: number, deadline: number): Counts {
     const secondsToRecover = Math.max(0, this.#lastHarm - troubleEnded) / 1000
     return { ...this.#counts, failures: this.#failures, ...(this.isCalmAt(deadline) && { secondsToRecover }) }

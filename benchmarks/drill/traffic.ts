@@ -8,13 +8,13 @@ export interface Size {
   readonly products: number
   readonly customers: number
   readonly requestsPerSecond: number
-  /** Requests go on for at least this long after the trouble, and for longer until the shop has recovered. */
+  /** Traffic continues for at least this long after the incident, and longer if the shop hasn't recovered. */
   readonly minSecondsAfter: number
   readonly maxSecondsAfter: number
 }
 
 export interface PlannedRequest {
-  /** From the beginning of the trouble, ms. */
+  /** When to send the request, in ms from the start of the incident. */
   readonly due: number
   readonly customer: number
   readonly route: Route
@@ -24,7 +24,7 @@ export interface PlannedRequest {
 export const PRICE_CHANGE_PERCENT = 2
 export const CART_PERCENT = 15
 const ZIPF_EXPONENT = 0.8
-/** Requests are under way when the trouble begins. */
+/** Traffic starts this long before the incident, so that requests are in flight when it begins. */
 export const LEAD_MS = 1000
 
 export function planRequests(size: Size, { seconds, traffic = 1, burst = 1 }: DrillEvent): PlannedRequest[] {
@@ -34,7 +34,7 @@ export function planRequests(size: Size, { seconds, traffic = 1, burst = 1 }: Dr
     times.push(due)
     const isInTrouble = due >= 0 && due < 1000 * seconds
     const meanGap = 1000 / (size.requestsPerSecond * traffic * (isInTrouble ? burst : 1))
-    // Customers who do not know of each other arrive with exponential gaps.
+    // Independent arrivals form a Poisson process, so the gaps between them are exponentially distributed.
     due -= meanGap * Math.log(1 - random() / 2 ** 32)
   }
   const products = drawProducts(size, times.length, random)
@@ -50,7 +50,7 @@ export function drawRoutes(size: Size, count: number): Route[] {
   return Array.from(drawProducts(size, count, random), (id) => routeFor(random() % 100, id))
 }
 
-/** Few products are popular, and most are not. */
+/** Draws product IDs from a Zipf distribution, so that a few products are hot. */
 export function drawProducts({ products }: Size, count: number, random: () => number): Uint32Array {
   return zipfSequence(products, ZIPF_EXPONENT, count, random)
 }

@@ -21,27 +21,27 @@ export interface TrialSettings extends Size {
   readonly postgres: PostgresServer
   /** The compiled `worker.ts`. */
   readonly worker: URL
-  /** For how long after a change the old price is not yet stale. */
+  /** How long the previous price is still acceptable after a change. */
   readonly graceMs: number
-  /** So many requests come before those that count, so that the shop's code is compiled. */
+  /** The number of unmeasured requests to send first, so that V8 compiles the shop's code. */
   readonly warmUpRequests: number
 }
 
 export interface Outcome extends Counts {
   readonly logouts: number
   readonly queries: number
-  /** The CPU time per request, µs. That of a Redis which has restarted is not known. */
+  /** The CPU time per request, in µs. `redis` is omitted if the server restarted. */
   readonly cpu?: { readonly shop: number; readonly redis?: number }
 }
 
 export interface Trial {
-  /** Sends the requests and causes the event. It can be called once, and ends the shop and its Redis. */
+  /** Sends the requests, causes the incident, and then stops the shop and its Redis server. Call it only once. */
   run(): Promise<Outcome>
 }
 
-/** A query takes 35 ms at 100 requests per second. With fewer it takes longer, so that the pool is just as scarce. */
+/** A query takes 35 ms at 100 requests per second, and longer at lower rates, to keep pool utilization the same. */
 const QUERY_SECONDS_AT_RATE_1 = 3.5
-/** After the warm-up's last change of a price, every contender has invalidated what it is going to. */
+/** How long to wait for every contender to finish invalidating the prices that the warm-up changed. */
 const SETTLE_MS = 1000
 
 let databases = 0
@@ -112,13 +112,13 @@ export async function prepareTrial(
   return { run: () => measure().finally(close) }
 }
 
-/** In µs. */
+/** Returns the server's total CPU time, in µs. */
 async function cpuTimeOf(server: Server): Promise<number> {
   const info = await infoOf(server)
   return 1e6 * (Number(info.used_cpu_user) + Number(info.used_cpu_sys))
 }
 
-/** Returns its URL. */
+/** Creates a database for one shop, and returns its URL. */
 async function createDatabase(contender: ContenderName, { postgres, products }: TrialSettings): Promise<string> {
   const name = `shop_${++databases}`
   await postgres.psql(`create database ${name}`)

@@ -17,9 +17,9 @@ export interface ShopSettings {
 export interface ShopProcess {
   /** Returns the port of the shop. Its queries are instant at first. */
   open(): Promise<number>
-  /** Loads every page into the cache. From then on, queries take their time. */
+  /** Loads every page into the cache, and then slows each query down to `querySeconds`. */
   fillCache(): Promise<void>
-  /** Returns at once. */
+  /** Occupies every connection in the pool, and returns without waiting. */
   fillPool(seconds: number): void
   queries(): number
   /** The CPU time of the process so far, µs. */

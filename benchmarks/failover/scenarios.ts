@@ -6,9 +6,9 @@ import { redisCli } from '../node/redis-cli.js'
 import { startRedisCluster, startSentinels, until } from '../test-support.js'
 
 export interface Stage extends AsyncDisposable {
-  /** What one more client passes as `nodes`. */
+  /** Returns the `nodes` option for a new client. */
   nodes(): DistributedCacheOptions['nodes']
-  /** Resolves when the servers have settled again. */
+  /** Causes the resharding or failover, and resolves when it's complete. */
   disturb(): Promise<void>
 }
 
@@ -34,7 +34,7 @@ export const SCENARIOS = {
     isLossless: false,
     start: () =>
       onCluster(async ({ masters, replicas }) => {
-        // The one that clients were given as their seed.
+        // Clients use this master as their seed.
         await masters[0].kill()
         await untilRole(replicas[0], 'master')
       }),
@@ -72,7 +72,7 @@ async function onSentinels(
   const clients: Redis[] = []
   const openClient = (): Redis => {
     const client = new Redis({ sentinels: [...group.sentinels], name: group.name })
-    // It reconnects by itself, and the calls that fail are counted.
+    // ioredis reconnects automatically, and failed calls are counted separately.
     client.on('error', () => {})
     clients.push(client)
     return client
@@ -87,7 +87,7 @@ async function onSentinels(
   }
 }
 
-/** A quarter of the slots moves, by the tool that operators use. */
+/** Adds a master and moves a quarter of the slots to it with `redis-cli`, as an operator would. */
 async function addFourthMaster(cluster: Cluster): Promise<void> {
   const added = await cluster.addMaster()
   await redisCli(added.port, '--cluster', 'rebalance', `127.0.0.1:${added.port}`, '--cluster-use-empty-masters')
@@ -96,7 +96,7 @@ async function addFourthMaster(cluster: Cluster): Promise<void> {
 
 async function failOver(group: Sentinels): Promise<void> {
   await group.failover()
-  // The old master accepts writes until then.
+  // The old master accepts writes until it becomes a replica.
   await untilRole(group.master, 'slave')
 }
 

@@ -2,14 +2,14 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type RecordedClient, recordGetOrSet, type SeededRandom } from '../faults/history.js'
 
-/** Enough that a lost change is read before its key changes again. */
+/** Enough keys that a lost write is likely to be read before its key is written again. */
 export const KEYS = Array.from({ length: 2000 }, (_, index) => `user:${index}`)
 
 const TAG_COUNT = 200
 const VERBS = { get: 70, getOrSet: 15, set: 10, delete: 4.5, deleteByTag: 0.5 }
 const LOAD_MS = 5
 const TICK_MS = 5
-/** A process that falls further behind skips calls. Catching up would keep it from reading replies, and put it further behind. */
+/** Calls that are more overdue than this are skipped. Catching up would delay replies and increase the backlog. */
 const MAX_BACKLOG_MS = 50
 
 /** Every other key has a tag, which it shares with four more. */
@@ -18,7 +18,7 @@ export function tagsOf(key: string): string[] {
   return index % 2 === 0 ? [`team:${(index / 2) % TAG_COUNT}`] : []
 }
 
-/** Returns a function that makes one call, by any of the clients. Each value is unique, so a read names its write. */
+/** Returns a function that makes one call on a random client. Values are unique, so each read identifies a write. */
 export function applicationCalls(clients: readonly RecordedClient[], random: SeededRandom): () => Promise<unknown> {
   let values = 0
   return () => {

@@ -8,7 +8,7 @@ import type { TimedTrouble, Trouble } from './trouble.js'
 export interface Battlefield {
   readonly nodes: number
   readonly engine: Engine
-  /** How long the load lasts, ms. */
+  /** How long the traffic runs, in ms. */
   readonly span: number
 }
 
@@ -19,7 +19,7 @@ export function drawTroubles(random: SeededRandom, attack: Attack, field: Battle
   if (attack === 'storm' || attack === 'storm-and-loss') {
     for (let left = 3 + random.integer(4); left > 0; left--) {
       const trouble = drawTrouble(random, field)
-      // A process has one fault at a time; the one that restarts empty has only that.
+      // Process faults can't overlap on one server, and the server that restarts empty gets no other process faults.
       const node = random.integer(nodes)
       if (attack === 'storm-and-loss' && isOfProcess(trouble) && node === loser) continue
       const share = isOfProcess(trouble) || random.chance(0.5) ? 1 : random.between(0.3, 0.7)
@@ -75,7 +75,7 @@ function drawTrouble(random: SeededRandom, { engine }: Battlefield): Trouble {
     { what: 'half-open' },
     { what: 'pause' },
   ]
-  // A CacheNode would restart empty, which is another fault.
+  // A `CacheNode` has no persistence, so its crash would be a `loss` fault.
   if (engine === 'redis') drawn.push({ what: 'crash' })
   return random.pick(drawn)
 }

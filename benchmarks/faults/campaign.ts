@@ -11,19 +11,19 @@ export interface CampaignOptions {
   readonly nodes: number
   readonly seconds: number
   readonly seed: number
-  /** @defaultValue all, in turn */
+  /** @defaultValue all profiles, in rotation */
   readonly profiles?: readonly Profile[] | undefined
-  /** The load of one round, ms. @defaultValue 6000 */
+  /** How long each round's traffic runs, in ms. @defaultValue 6000 */
   readonly span?: number | undefined
-  /** The faults of every round. @defaultValue drawn anew for each */
+  /** A fixed fault schedule for every round. @defaultValue a new random schedule for each round */
   readonly troubles?: readonly TimedTrouble[] | undefined
   readonly onRound?: ((round: Round) => void) | undefined
 }
 
-/** How long the repair of all replicas may take, ms: probes wait up to 10 s, and the repair follows. */
+/** The time limit for repairing all replicas, in ms. A client can take 10 s to probe a server before repair starts. */
 const HEALING = 40_000
 
-/** No round begins after the time is up; the last one is brought to its end. */
+/** Starts rounds until the time is up, and lets the last one finish. */
 export async function runCampaign(options: CampaignOptions): Promise<Round[]> {
   const { engine, nodes, seconds, seed, profiles = PROFILES, span = 6000, troubles, onRound } = options
   const end = performance.now() + seconds * 1000

@@ -16,11 +16,11 @@ interface Slot {
 }
 
 export class HotKeys implements Witness {
-  /** Two keys that lie apart, and two that lie together, for transactions. */
+  /** Two independent keys, and a pair that shares a hash tag so that it can be used in transactions. */
   private readonly slots: readonly Slot[]
   private readonly slotOf = new Map<string, Slot>()
 
-  /** @param round - in the name of every key: no two rounds share one */
+  /** @param round - included in every key, so that rounds never share keys */
   constructor(round: string) {
     const slot = (name: Slot['name']) => ({ name, generation: 0, calls: 0, unknown: 0 })
     this.slots = [
@@ -41,7 +41,7 @@ export class HotKeys implements Witness {
     return [...this.slotOf.keys()]
   }
 
-  /** The two that lie together. */
+  /** The two current keys that share a hash tag. */
   get pair(): readonly string[] {
     const { name, generation } = this.slots.at(-1)!
     return name(generation)

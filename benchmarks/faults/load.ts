@@ -3,29 +3,29 @@ import { type RecordedClient, recordGetOrSet, type SeededRandom } from './histor
 import type { HotKeys } from './hot-keys.js'
 
 const TAGS = ['red', 'blue']
-/** Of a hundred calls or so; a clear is of all keys at once, so there are few. */
+/** Each operation's weight, roughly in percent. Bulk invalidations are rare because they affect many keys. */
 const VERBS = {
   ...{ get: 42, getMany: 4, set: 26, add: 2, delete: 8, getOrSet: 8, commit: 4, touch: 4 },
   ...{ deleteByTag: 1, expireByTag: 0.3, deleteByPrefix: 0.2, clear: 0.2 },
 }
 
-/** Bytes that follow a value's number: some take a throttled line a while. */
+/** How many bytes of padding to append to a value. The largest values are slow on a throttled connection. */
 const PADDINGS = [0, 0, 0, 300, 40_000]
 
-/** ms */
+/** How long a loader takes, in ms. */
 const LOAD_TIMES = [0, 5, 100]
-/** A caller that has joined a load which was invalidated waits for one more, ms. */
+/** The longest that a caller waits for loaders, in ms. If it joins an invalidated load, it waits for a second one. */
 export const LOAD_TIME = 2 * Math.max(...LOAD_TIMES)
 
 export interface Worker {
   readonly client: RecordedClient
   readonly keys: HotKeys
   readonly random: SeededRandom
-  /** A number that no other value of the round has. */
+  /** Returns a number that's unique within the round. */
   readonly unique: () => number
 }
 
-/** Makes calls one after the other until `stop`. Never rejects. */
+/** Makes calls sequentially until `isOver` returns true. Never rejects. */
 export async function work(worker: Worker, isOver: () => boolean): Promise<void> {
   while (!isOver()) {
     await makeCall(worker)
@@ -64,7 +64,7 @@ function makeCall({ client, keys, random, unique }: Worker): Promise<unknown> {
     case 'expireByTag':
       return client.expireByTag(random.pick(TAGS))
     case 'deleteByPrefix':
-      // Without the last digit of its generation.
+      // The prefix is the key up to, but not including, the last digit of its generation.
       return client.deleteByPrefix(key.replace(/\d\D*$/, ''))
     case 'clear':
       return client.clear()

@@ -22,10 +22,10 @@ export class Member {
 
   private constructor(
     readonly engine: Engine,
-    /** Where the process listens; clients do not know it. */
+    /** The port that the process listens on. Clients only connect through the proxy. */
     readonly port: number,
     readonly proxy: FaultProxy,
-    /** Where clients think it listens. */
+    /** The proxy's address, which clients connect to. */
     readonly address: readonly [host: string, port: number],
     private readonly folder: string,
   ) {}
@@ -48,7 +48,7 @@ export class Member {
     }
   }
 
-  /** SIGSTOP: the kernel still accepts data for it, but it does not answer. */
+  /** Sends SIGSTOP. The kernel still accepts data for the process, but the process doesn't respond. */
   pause(): void {
     this.server?.kill('SIGSTOP')
   }
@@ -57,12 +57,12 @@ export class Member {
     this.server?.kill('SIGCONT')
   }
 
-  /** SIGKILL, once what is being done to it is done. */
+  /** Sends SIGKILL, after any pending restart or kill has finished. */
   kill(): Promise<void> {
     return this.inTurn(() => this.end())
   }
 
-  /** Starts it again: a server still has its data unless `isEmpty`; a `CacheNode` is always empty. */
+  /** Restarts the process. Redis keeps its data unless `isEmpty` is set, but a `CacheNode` always restarts empty. */
   restart({ isEmpty }: { isEmpty: boolean }): Promise<void> {
     return this.inTurn(async () => {
       await this.end()
@@ -78,7 +78,7 @@ export class Member {
     await rm(this.folder, { recursive: true, force: true })
   }
 
-  /** One thing after the other: on a busy machine, a process is still starting when it is to be killed. */
+  /** Serializes kills and restarts. On a busy machine, the next kill can be due while the process is still starting. */
   private inTurn(work: () => Promise<void>): Promise<void> {
     const done = this.last.then(work)
     this.last = done.catch(() => undefined)
@@ -108,7 +108,9 @@ export class Member {
     }
   }
 
-  /** With every write handed to the kernel before it is answered: SIGKILL loses none. */
+  /**
+   * Redis appends each write to its append-only file before responding, so SIGKILL doesn't lose acknowledged writes.
+   */
   private redisCommand(): string[] {
     const path = findRedisServer() ?? 'redis-server'
     const kept = ['--save', '', '--appendonly', 'yes', '--appendfsync', 'no', '--dir', this.folder]
@@ -122,12 +124,12 @@ export class Member {
   }
 }
 
-/** Whether the process has ended or never started: its event fires only once. */
+/** Whether the process has exited or never started. In either case, waiting for its `exit` event would hang. */
 function hasEnded({ pid, exitCode, signalCode }: ChildProcess): boolean {
   return pid === undefined || exitCode !== null || signalCode !== null
 }
 
-/** The process that answers on a port; takes a moment where there is none, so that callers may loop. */
+/** Returns the PID of the server on a port, or `NaN` after a short delay, so that callers can poll in a loop. */
 function whoAnswers(port: number): Promise<number | undefined> {
   return new Promise((resolve) => {
     const socket = connect(port, '127.0.0.1')

@@ -5,28 +5,33 @@
 import type { DistributedCacheOptions } from '@mtaio/distributed'
 
 /**
- * - `'storm'`: any faults on any nodes at once, without loss of data.
- * - `'loss'`: one node restarts empty, again and again, and nothing else is wrong.
- * - `'storm-and-loss'`: a storm in which one node restarts empty.
- * - `'corruption'`: bits are flipped on the way to and from one node, which ends empty.
+ * The types of fault schedule:
+ *
+ * - `'storm'`: random, overlapping faults on any server, without data loss.
+ * - `'loss'`: one server restarts empty once or twice, with no other faults.
+ * - `'storm-and-loss'`: a storm in which one server also restarts empty.
+ * - `'corruption'`: bits are flipped in the traffic to or from one server, which then restarts empty.
  */
 export const ATTACKS = ['storm', 'loss', 'storm-and-loss', 'corruption'] as const
 export type Attack = (typeof ATTACKS)[number]
 
-/** As in the simulation; `'regular'`: a read sees the latest acknowledged write or a newer one. */
+/**
+ * The consistency guarantee, as in the simulator. With `'regular'`, a read sees the latest acknowledged write or a
+ * newer one. With `'converging'`, clients agree once all faults have ended, and only read values that were written.
+ */
 export type Promised = 'regular' | 'converging'
 
 export interface Profile {
   readonly name: string
   readonly settings: Omit<DistributedCacheOptions, 'nodes'>
-  /** Whether clients use the first node alone. */
+  /** Whether clients use only the first server. */
   readonly isOneServer?: boolean
   readonly promise: Promised
-  /** Each as often as it stands there. */
+  /** The attacks to cycle through. List one several times to run it more often. */
   readonly attacks: readonly Attack[]
 }
 
-/** The budget of one operation, ms. */
+/** The timeout for one operation, in ms. */
 export const OPERATION_TIMEOUT = 1000
 
 const COMMON = { operationTimeout: `${OPERATION_TIMEOUT}ms`, defaultTtl: '1d' } as const

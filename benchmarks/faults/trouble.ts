@@ -3,20 +3,20 @@ import type { LinkFault } from '../test-support.js'
 
 export type Trouble =
   | LinkFault
-  /** SIGSTOP, and SIGCONT at its end. */
+  /** Sends SIGSTOP, and SIGCONT when the fault ends. */
   | { readonly what: 'pause' }
-  /** SIGKILL, and a restart at its end: with what it held, for a server that writes it down. */
+  /** Sends SIGKILL, and restarts the server with its persisted data when the fault ends. */
   | { readonly what: 'crash' }
-  /** SIGKILL, and a restart with nothing at its end. */
+  /** Sends SIGKILL, and restarts the server empty when the fault ends. */
   | { readonly what: 'loss' }
 
 export interface TimedTrouble {
   readonly trouble: Trouble
-  /** Of the node, by place. */
+  /** The index of the affected server. */
   readonly node: number
-  /** Which part of its connections has it: 1 is all of them; less, and some clients fare better than others. */
+  /** The fraction of the server's connections that are affected. Below 1, some clients may not notice the fault. */
   readonly share: number
-  /** ms from the start of the round */
+  /** When the fault begins, in ms from the start of the round. */
   readonly from: number
   readonly until: number
 }

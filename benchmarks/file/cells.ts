@@ -8,14 +8,16 @@ export type CellName = (typeof CELLS)[number]
 export const CONCURRENT = 64
 const VALUE_BYTES = 200
 
-/** New keys that are counted up share a page of the index; scattered ones, such as hashes, each change their own. */
+/**
+ * Sequential keys are inserted into the same index page, while scattered keys, such as hashes, touch different pages.
+ */
 const KEYS = {
   scattered: (id: number): string => `user:${Math.imul(id, 0x9e3779b1) >>> 0}`,
   counted: (id: number): string => `user:${id}`,
 }
 export type KeyOrder = keyof typeof KEYS
 
-/** 200 bytes as JSON. No two writes store the same, because SQLite and cacache skip what they have. */
+/** Builds a value with 200 bytes of JSON. Every value is unique, because SQLite and cacache skip unchanged data. */
 function rowOf(id: number, revision: number): object {
   const email = `user${id}@example.com`
   const row = { id, revision, name: 'Ada Lovelace', email, isActive: true, bio: '' }
@@ -27,7 +29,7 @@ const EMPTY_ROW = '{"id":,"revision":,"name":"Ada Lovelace","email":"","isActive
 
 export class Workload {
   readonly #random = seededRandom(1)
-  /** Of the entries that are read and replaced. */
+  /** The number of initial entries. Reads and overwrites only use these. */
   #filled = 0
   #written = 0
   #revision = 0
@@ -42,7 +44,7 @@ export class Workload {
     this.#filled = entries
   }
 
-  /** Returns how many calls it has made. */
+  /** Runs the operation once, and returns the number of cache calls that it made. */
   async step(cell: CellName): Promise<number> {
     if (cell === '64 sets at once') return this.#addAtOnce(CONCURRENT)
     const id = cell === 'set, new key' ? this.#written++ : this.#random() % this.#filled
@@ -52,7 +54,7 @@ export class Workload {
     return 1
   }
 
-  /** Replaces as many entries as there are, drawn at random. */
+  /** Overwrites randomly chosen entries, about once per entry on average. */
   async churn(): Promise<void> {
     for (let done = 0; done < this.#filled; done += CONCURRENT) {
       await Promise.all(Array.from({ length: CONCURRENT }, () => this.#set(this.#random() % this.#filled)))

@@ -10,7 +10,7 @@ export interface FileCache {
 }
 
 const TTL_MS = 3_600_000
-/** From `dist/file`. They are not installed with the workspace. */
+/** These libraries are installed separately from the workspace. The path is relative to `dist/file`. */
 const requirePeer = createRequire(new URL('../../file/peers/package.json', import.meta.url))
 
 export const OURS = 'mtaio'

@@ -4,13 +4,13 @@ import { markdownTable } from '../report/markdown-table.js'
 import { CELLS } from './cells.js'
 import type { Result } from './worker.js'
 
-/** Results of one interleaved run, by what the table calls them. The others are relative to the first. */
+/** The results of one interleaved run, by row label. The first row is the baseline. */
 export type Comparison = Readonly<Record<string, Result>>
 
 export interface FileResults {
   readonly scattered: Comparison
   readonly counted: Comparison
-  /** mtaio by the number of entries. */
+  /** mtaio's results at different cache sizes. */
   readonly sizes: Comparison
 }
 

@@ -12,7 +12,7 @@ export interface Job {
   readonly rounds: number
   /** How long a cell is measured in each round. */
   readonly ms: number
-  /** Where its folder is made. */
+  /** The directory in which the worker creates its temporary folder. */
   readonly parent: string
 }
 
@@ -20,9 +20,9 @@ export interface Result {
   /** µs per call, by round. */
   readonly wall: Record<CellName, number[]>
   readonly cpu: Record<CellName, number[]>
-  /** Blocks on disk, after closing. */
+  /** The allocated disk space per entry, measured after closing the cache. */
   readonly bytesPerEntry: number
-  /** The same after random overwrites; only for the smallest size. */
+  /** The disk space per entry after random overwrites. Only measured up to `MAX_CHURNED` entries. */
   readonly bytesAfterChurn: number | undefined
   readonly heapBytes: number
 }
@@ -63,7 +63,7 @@ const heapBytes = process.memoryUsage().heapUsed
 await cache.close()
 finish({ wall, cpu, bytesPerEntry, bytesAfterChurn, heapBytes } satisfies Result)
 
-/** Closing empties the log of SQLite. */
+/** Returns the disk space per entry. It closes the cache first, which checkpoints SQLite's write-ahead log. */
 async function measureDisk(): Promise<number> {
   await cache.close()
   const names = readdirSync(folder, { recursive: true, encoding: 'utf8' })

@@ -14,16 +14,18 @@ export interface Setting extends Workload {
   readonly seed: number
 }
 
-/** One pass; `at` is the request that it starts with. */
+/** Makes `CALLS` calls, starting at index `at` in the request sequence. */
 export type Pass = (at: number) => void | Promise<void>
 
-/** Requests until a sequence repeats. Small caches get a short one, which leaves the processor's caches to them. */
+/**
+ * The length of the request sequence. It's shorter for small caches, so that it doesn't crowd them out of CPU caches.
+ */
 export const requestsFor = (entries: number): number => Math.min(200_000, 50 * entries)
 
 /** Every value read is added up here, or the compiler could leave out the reads. */
 export let checksum = 0
 
-/** Cells of the synchronous API. Each has a loop of its own, which V8 compiles for this one cache, as it does in a program with one. */
+/** Cells for the synchronous API. Each has its own loop, which V8 optimizes for one cache, as in a real application. */
 export const SYNC_CELLS: Readonly<Record<string, (setting: Setting) => Pass>> = {
   'hit Zipf'(setting) {
     const cache = filled(setting)
@@ -63,7 +65,7 @@ export const SYNC_CELLS: Readonly<Record<string, (setting: Setting) => Pass>> = 
   },
   evict(setting) {
     const cache = filled(setting)
-    // A key comes back when it has long been evicted.
+    // With three times as many keys as entries, each key is evicted long before it's reused.
     const keys = preparedKeys(setting.keys, 0, 3 * setting.entries)
     let next = setting.entries
     return () => {
@@ -71,7 +73,7 @@ export const SYNC_CELLS: Readonly<Record<string, (setting: Setting) => Pass>> = 
       next = (next + CALLS) % keys.length
     }
   },
-  /** Reads by Zipf's law and stores what it missed. The cache holds a tenth of the keys. */
+  /** Reads Zipf-distributed keys, and stores a value after each miss. The cache holds a tenth of the keys. */
   mixed(setting) {
     const cache = setting.library.sync!(setting.entries, setting.ttlSeconds)
     const requests = mixedRequests(setting)
@@ -128,7 +130,7 @@ export const ASYNC_CELLS: Readonly<Record<string, (setting: Setting) => Promise<
       next = (next + CALLS) % keys.length
     }
   },
-  /** Requests by Zipf's law, as in `mixed`. About three in four calls are hits. */
+  /** Uses the same Zipf-distributed requests as `mixed`. About three in four calls are hits. */
   async 'getOrSet mixed'(setting) {
     let loads = 0
     const getOrSet: Load = setting.library.loading!(setting.entries, async () => VALUES[++loads && 1])
@@ -145,7 +147,7 @@ export const ASYNC_CELLS: Readonly<Record<string, (setting: Setting) => Promise<
   },
 }
 
-/** The cell of a process that has only just started. */
+/** The name of the cell that measures the first misses in a new process. */
 export const FIRST_MISSES = 'getOrSet first'
 
 /** Returns a function that fills an empty cache by misses. It is timed once, without a warm-up. */
@@ -167,7 +169,7 @@ function filled({ library, entries, keys, ttlSeconds }: Setting): SyncCache {
   return cache
 }
 
-/** Requests by Zipf's law for ten times as many keys as the cache holds. */
+/** Returns Zipf-distributed requests for ten times as many keys as the cache holds. */
 function mixedRequests(setting: Setting): string[] {
   return requested({ ...setting, entries: 10 * setting.entries }, zipf)
 }

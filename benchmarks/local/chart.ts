@@ -5,13 +5,13 @@ import { SYNC_CELLS } from './cells.js'
 import { REFERENCE } from './contenders.js'
 import type { Results } from './results.js'
 
-/** The first whose `from` a ratio reaches gives its colour. White text has a contrast of at least 4.5 on each. */
+/** A ratio gets the color of the first row whose `from` it reaches. White text has at least 4.5:1 contrast on each. */
 const VERDICTS = [
   { from: 1.05, label: 'faster', fill: '#2b6cb0' },
   { from: 0.95, label: 'within 5%', fill: '#6b727b' },
   { from: 0, label: 'slower', fill: '#c2410c' },
 ] as const
-/** For readers who do not know the names of the cells. */
+/** Column headings for the cells whose internal names need explaining. */
 const HEADINGS: Readonly<Record<string, string>> = {
   'hit Zipf': 'hit',
   'hit fresh': 'hit, key just built',

@@ -8,7 +8,7 @@ export interface Value {
   readonly id: number
 }
 
-/** Caches are measured as they are wherever their `get` and `set` look like this: no adapter is in the way. */
+/** A cache whose `get` and `set` match this interface is called directly, without the overhead of an adapter. */
 export interface SyncCache {
   get(key: string): Value | undefined | null
   set(key: string, value: Value): unknown
@@ -25,25 +25,25 @@ export interface ExpiringCache extends SyncCache {
 
 export type Load = (key: string) => Promise<Value>
 
-/** What a library offers. Cells that need anything else are left out for it. */
+/** The features that a library supports. Cells that need a missing feature are skipped. */
 export interface Library {
   sync?(maxSize: number, ttlSeconds: number): SyncCache
   async?(maxSize: number, ttlSeconds: number): AsyncCache
   /** A function that returns the cached value, or loads and caches it. */
   loading?(maxSize: number, load: Load): Load
-  /** A cache that removes expired entries by itself, once a second where that can be set. */
+  /** Opens a cache that removes expired entries automatically, once a second if the interval is configurable. */
   expiring?(maxSize: number, ttlSeconds: number): ExpiringCache
 }
 
 export interface Contender {
   readonly package: string
-  /** Which entry leaves a full cache; `none` where it grows without bound or refuses new keys. */
+  /** The eviction policy, or `none` if the cache grows without bound or rejects new keys when it's full. */
   readonly eviction: string
   readonly note?: string
   load(): Promise<Library>
 }
 
-/** All ratios are to this one. */
+/** The baseline for all speed ratios. */
 export const REFERENCE = 'lru-cache'
 export const EXACT_REFERENCE = 'lru-cache exact'
 
@@ -179,7 +179,7 @@ export const CONTENDERS: Readonly<Record<string, Contender>> = {
   },
 }
 
-/** Our own: the built package with all its checks, hooks and counters. */
+/** Uses mtaio's built package, with all of its validation, hooks, and counters. */
 function mtaio(eviction: 'LRU' | 'LFU' | 'FIFO'): Contender {
   return {
     package: '@mtaio/core',

@@ -4,7 +4,7 @@ import { markdownTable } from '../report/markdown-table.js'
 import { twoDigits } from '../report/numbers.js'
 import { HIT_CELLS, type HitCell } from './memoizers.js'
 
-/** For each cell that a contender has, the nanoseconds of CPU time for a call in each round. */
+/** The CPU time per call in each round, in ns, for every cell that the contender supports. */
 export type TimesByCell = Partial<Record<HitCell, readonly number[]>>
 
 export interface MemoizedResults {

@@ -7,7 +7,7 @@ import { cpuTime, nsOf, TURNS } from './timing.js'
 export interface HitJob {
   readonly contender: string
   readonly seed: number
-  /** Time spent on each cell, after as much to warm it up. */
+  /** How long each cell is measured, after an equally long warm-up. */
   readonly ms: number
 }
 

@@ -63,7 +63,7 @@ async function rowOf(name: string, rounds: readonly Round[]): Promise<MemoizedRe
   const { version } = JSON.parse(await readFile(manifest, 'utf8')) as { version: string }
   const cells = Object.keys(HIT_CELLS).flatMap((cell) => {
     const times = rounds.flatMap((round) => round[name]?.[cell] ?? [])
-    // Times are paired by their round, so a contender whose process failed once has none.
+    // Times are compared round by round, so discard them all if any round is missing.
     return times.length < rounds.length ? [] : [[cell, times.map(rounded)]]
   })
   return { version, ...Object.fromEntries(cells) }

@@ -8,12 +8,14 @@ import { DEFAULT_WORKLOAD, preparedKeys } from './workload.js'
 const ENTRIES = 1_000_000
 const VALUE = { id: 1 }
 const TTL_SECONDS = 5
-/** How long after the last deadline an entry may still be held. */
+/** How long the cache has to remove its entries after the last one expires. */
 const GRACE_MS = 10_000
 /** How often the event loop is checked. */
 const RESOLUTION_MS = 1
 
-/** Bytes beside keys and values, and the longest single `set`, the constructor included. */
+/**
+ * Measures the bytes per entry, excluding keys and values, and the slowest `set`. The first includes the constructor.
+ */
 export async function growth({ sync }: Library): Promise<{ bytes: number; growthMs: number }> {
   const keys = preparedKeys('short', 0, ENTRIES)
   const before = await bytesHeld()
@@ -32,15 +34,15 @@ export async function growth({ sync }: Library): Promise<{ bytes: number; growth
 }
 
 /**
- * Entries of one TTL, stored one after another, expire in the same order without being read. The event loop's longest pause
- * meanwhile, and the bytes that the empty cache keeps for each.
+ * Fills a cache with entries that have the same TTL, and lets them expire without reading them. Returns the longest
+ * event loop pause during expiry, and the bytes per entry that the empty cache retains.
  */
 export async function expiry({ expiring }: Library): Promise<{ expiryMs?: number; keptBytes: number }> {
   const keys = preparedKeys('short', 0, ENTRIES)
   const before = await bytesHeld()
   const cache = expiring!(ENTRIES, TTL_SECONDS)
   for (const key of keys) cache.set(key, VALUE)
-  // On a machine that is too busy, some have expired by now: then there is nothing to say.
+  // On a busy machine, some entries may already have expired. In that case, the pause isn't reported.
   const isFull = cache.entries() === ENTRIES
   const end = performance.now() + TTL_SECONDS * 1000 + GRACE_MS
   const loop = monitorEventLoopDelay({ resolution: RESOLUTION_MS })

@@ -6,11 +6,11 @@ import { REFERENCE } from './contenders.js'
 import { DEFAULT_WORKLOAD_NAME } from './workload.js'
 
 export interface Cell {
-  /** How many times as fast as the reference with the same keys: the median of the rounds, and the least and most of them. */
+  /** The median speed relative to the reference library on the same keys. `least` and `most` give the range. */
   readonly ratio: number
   readonly least: number
   readonly most: number
-  /** Time of a call, as the median of the rounds. */
+  /** The median time per call across rounds. */
   readonly ns: number
 }
 
@@ -26,7 +26,7 @@ export interface Results {
   readonly million: Readonly<Record<string, Readonly<Record<string, number>>>>
 }
 
-/** What is measured over a million entries, and its title. */
+/** The titles of the measurements that use a million entries. */
 export const MILLION = {
   bytes: 'bytes per entry',
   growthMs: 'longest `set` while it grows, ms',
@@ -37,7 +37,7 @@ export const MILLION = {
 /**
  * Compares round by round, because a shared machine can be twice as fast in one round as in the next.
  *
- * @param own - times of a cell, round by round; `undefined` where there is none
+ * @param own - the contender's time in each round, or `undefined` for a round without a result
  */
 export function cellOf(own: readonly (number | undefined)[], reference: readonly (number | undefined)[]): Cell {
   const ratios = own.map((ns, round) => reference[round]! / ns!).filter((ratio) => !Number.isNaN(ratio))
@@ -46,7 +46,7 @@ export function cellOf(own: readonly (number | undefined)[], reference: readonly
   return { ratio: rounded(median), least: rounded(min), most: rounded(max), ns: rounded(times.median) }
 }
 
-/** To three digits: more are noise. */
+/** Rounds to three significant digits, because further digits are noise. */
 export function rounded(value: number): number {
   return Number(value.toPrecision(3))
 }

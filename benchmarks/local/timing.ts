@@ -3,10 +3,10 @@ import { spreadOf } from '../measure/ratios.js'
 import { nextTurn } from '../measure/turns.js'
 import { CALLS, type Pass, requestsFor } from './cells.js'
 
-/** In each cell. */
+/** The number of turns that each cell's measurement is split into. */
 export const TURNS = 4
 
-/** Milliseconds of CPU time in all threads of this process, so that the helpers of the garbage collector count. */
+/** Returns the process's CPU time in ms. It covers all threads, including the garbage collector's. */
 export function cpuTime(): number {
   const { user, system } = process.cpuUsage()
   return (user + system) / 1000
@@ -15,15 +15,15 @@ export function cpuTime(): number {
 interface Timing {
   readonly entries: number
   readonly ms: number
-  /** The warm-up takes `ms`, and at least so many calls. @defaultValue 0 */
+  /** The minimum number of warm-up calls. The warm-up also lasts at least `ms`. @defaultValue 0 */
   readonly warmUpCalls?: number
-  /** What is measured, in milliseconds. @defaultValue the wall time */
+  /** Returns the current time in ms. @defaultValue wall-clock time */
   readonly clock?: () => number
 }
 
 /**
- * Nanoseconds for a call, in the faster quarter of many short stretches: what else runs on the machine only adds time. So garbage
- * collection counts where it is frequent.
+ * Returns the nanoseconds per call, as the first quartile of many short samples, because background load only ever adds
+ * time. Garbage collection is therefore included only if it's frequent.
  */
 export async function nsOf(pass: Pass, timing: Timing): Promise<number> {
   const { entries, ms, warmUpCalls = 0, clock = () => performance.now() } = timing
@@ -42,7 +42,7 @@ export async function nsOf(pass: Pass, timing: Timing): Promise<number> {
       times.push(((clock() - start) * 1e6) / (2 * CALLS))
     }
   }
-  // This comes before the warm-up, because a forced collection discards the compiled code that refers to objects that are gone.
+  // Collect before the warm-up, because a forced collection discards compiled code that refers to dead objects.
   await globalThis.gc!()
   do await run(ms)
   while (times.length * 2 * CALLS < warmUpCalls)

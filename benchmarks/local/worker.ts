@@ -11,11 +11,11 @@ export interface Job extends Workload {
   readonly contender: string
   readonly kind: 'sync' | 'async' | 'first' | 'growth' | 'expiry'
   readonly seed: number
-  /** Time spent on each cell, after as much to warm it up. */
+  /** How long each cell is measured, after an equally long warm-up. */
   readonly ms: number
 }
 
-/** V8 still compiles the code of a miss after 20,000 calls. */
+/** V8 is still optimizing the miss path after 20,000 calls. */
 const ASYNC_WARM_UP_CALLS = 100_000
 
 async function numbersOf(job: Job): Promise<Record<string, number>> {
@@ -40,7 +40,7 @@ async function numbersOf(job: Job): Promise<Record<string, number>> {
   return times
 }
 
-/** In CPU time, so that the threads of the compiler count. */
+/** Measures CPU time rather than wall-clock time, to include V8's background compilation. */
 async function nsOfFirstMisses(setting: Setting): Promise<number> {
   const run = firstMisses(setting)
   const start = cpuTime()
@@ -49,8 +49,8 @@ async function nsOfFirstMisses(setting: Setting): Promise<number> {
 }
 
 /**
- * What a cache in a program has seen: keys of all forms, held and built for the call, hits, misses, evictions and deletions.
- * Code that only ever did one thing would be faster than any user's.
+ * Runs a realistic mix of key formats, hits, misses, evictions, and deletes. Otherwise, V8 would specialize the cache's
+ * code for one operation, and make it faster than in any real application.
  */
 function season(cache: SyncCache & { delete?(key: string): unknown }): void {
   for (const form of KEY_FORMS) {

@@ -12,7 +12,7 @@ export interface Workload {
 }
 
 export const DEFAULT_WORKLOAD: Workload = { entries: 10_000, keys: 'short', ttlSeconds: 3600 }
-/** The one in which all contenders are measured; the others compare mtaio with the reference. */
+/** The workload that all contenders run. The other workloads only compare mtaio with the reference library. */
 export const DEFAULT_WORKLOAD_NAME = '10,000 entries'
 
 /** Each differs from the default in one way. The names label the chart. */
@@ -23,12 +23,12 @@ export const WORKLOADS: Readonly<Record<string, Workload>> = {
   'keys of five forms': { ...DEFAULT_WORKLOAD, keys: 'mixed' },
   'long URLs as keys': { ...DEFAULT_WORKLOAD, keys: 'url' },
   'SQL as keys': { ...DEFAULT_WORKLOAD, keys: 'sql' },
-  // Below a minute, mtaio's writes read the exact clock; within ten seconds of the deadline, its hits do too.
+  // mtaio's writes read the exact clock for TTLs under a minute. Its hits do so within ten seconds of expiry.
   'TTL of 30 s': { ...DEFAULT_WORKLOAD, ttlSeconds: 30 },
   'TTL of 5 s': { ...DEFAULT_WORKLOAD, ttlSeconds: 5 },
 }
 
-/** The exponent of YCSB's requests. */
+/** The default exponent in the Yahoo! Cloud Serving Benchmark (YCSB). */
 const ZIPF_EXPONENT = 0.99
 
 const short = (number: number) => `user:${1_000_000 + number}`
@@ -51,7 +51,7 @@ function randomDigits(seed: number, pattern: RegExp, replacement: string): strin
   return Array.from({ length: 1024 }, () => (word() + word()).replace(pattern, replacement))
 }
 
-/** Builds key number n of a form, for n below 1,000,000: a new string each time, as a server builds it from a request. */
+/** Builds the nth key in each format, for n below 1,000,000. Each call creates a new string, as a server would. */
 export const buildKey: Readonly<Record<KeyForm, (number: number) => string>> = {
   short,
   // 100 characters, of which the last 68 are the same.
@@ -62,13 +62,16 @@ export const buildKey: Readonly<Record<KeyForm, (number: number) => string>> = {
   mixed: (number) => MIXED[number % MIXED.length](number),
 }
 
-/** Keys that are held and used again. Flat in memory, as strings from a socket are; a built one is a tree until it is first read. */
+/**
+ * Builds reusable keys as flat strings, like those read from a socket. A concatenated string is a rope until it's first
+ * read.
+ */
 export function preparedKeys(form: KeyForm, from: number, to: number): string[] {
   const build = buildKey[form]
   return Array.from({ length: to - from }, (_, index) => Buffer.from(build(from + index), 'latin1').toString('latin1'))
 }
 
-/** `count` numbers below `keys`: few of them often, many now and then. Which ones are frequent is left to chance. */
+/** Returns `count` Zipf-distributed key numbers below `keys`. The seed determines which keys are hot. */
 export function zipf(keys: number, count: number, seed: number): Uint32Array {
   const keyOfRank = shuffled(Array(keys).keys(), seededRandom(seed))
   return zipfSequence(keys, ZIPF_EXPONENT, count, seededRandom(seed + 1)).map((rank) => keyOfRank[rank])

@@ -7,7 +7,7 @@ import { join } from 'node:path'
 
 export interface Kind {
   readonly name: string
-  /** How many of them are measured. */
+  /** How many values of this kind to measure. */
   readonly count: number
   make(index: number): unknown
 }
@@ -20,7 +20,7 @@ interface SourceFile {
 const LARGEST = 60_000
 const MOST_TEXTS = 2000
 
-/** @param root - the repository's folder, installed */
+/** @param root - the repository's root directory, with its dependencies installed */
 export function kindsFrom(root: string): Kind[] {
   const files = filesBelow(join(root, 'node_modules/.pnpm'))
   const manifests = files.filter(({ path }) => path.endsWith('/package.json')).map(({ bytes }) => bytes)
@@ -153,7 +153,7 @@ const ownNames = (locked: readonly Locked[], index: number): Locked[] =>
     name: `${locked[at]!.name}-${index}`,
   }))
 
-/** A string of its own, flat as one that was read from a socket. */
+/** Returns a flat string that shares no memory with `text`, like one read from a socket. */
 export function fresh(text: string, index: number): string {
   return Buffer.from(`${text}#${index}`).toString()
 }

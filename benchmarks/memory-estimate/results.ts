@@ -3,13 +3,13 @@ import { markdownTable } from '../report/markdown-table.js'
 import { count } from '../report/numbers.js'
 
 export interface Estimate {
-  /** Bytes per entry that the process holds. */
+  /** The measured memory use per entry, in bytes. */
   readonly real: number
-  /** Bytes per entry that the cache counts. */
+  /** The cache's estimate of the bytes per entry. */
   readonly estimate: number
-  /** Of a `set`. */
+  /** The time per `set` call. */
   readonly microseconds: number
-  /** What a cache with a limit of 64 MiB holds after it was offered twice as much. */
+  /** The memory that a cache with a 64 MiB limit uses after twice that much data is written to it. */
   readonly limitedMiB: number
 }
 

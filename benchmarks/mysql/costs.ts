@@ -44,7 +44,7 @@ export async function measureReads({ url, pool }: Database, tagsBy: 'row' | 'tab
   return { hitRate: cache.getStats().hitRate, oldReads }
 }
 
-/** Measures without a follower before and after the turn with one, so that a drift of the machine cancels out. */
+/** Measures the baseline both before and after the run with a follower, so that drift in machine speed cancels out. */
 export async function measureCpuRound(database: Database, seconds: number): Promise<CpuRound> {
   const before = await cpuPerCommit(database, seconds / 2)
   const { followed } = await besideFollower(database.url, async () => ({

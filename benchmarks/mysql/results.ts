@@ -17,7 +17,7 @@ export interface Reads {
   readonly oldReads: number
 }
 
-/** What the follower's process went through while others wrote. Times are in ms. */
+/** The effect of other clients' writes on the follower's process. Times are in ms. */
 export interface Strain {
   readonly longestBlock: number
   readonly longestLag: number

@@ -12,7 +12,7 @@ export interface FollowerWorker {
   finish(): Promise<Strain>
 }
 
-/** The rows of each followed table that are cached. */
+/** The IDs of the rows to cache from each followed table. */
 const IDS = Array.from({ length: 100 }, (_, id) => id)
 /** How often the lag and the event loop are sampled, ms. */
 const SAMPLE_INTERVAL = 10
@@ -35,7 +35,7 @@ await serve(async (url: string): Promise<FollowerWorker> => {
   return {
     async finish() {
       await db.sync()
-      // A block is recorded only by the sample that follows it.
+      // An event loop delay is only recorded by the next sample, so wait for that sample.
       await sleep(2 * SAMPLE_INTERVAL)
       delays.disable()
       const { user, system } = process.cpuUsage(cpuBefore)

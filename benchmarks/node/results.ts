@@ -6,9 +6,9 @@ import { count } from '../report/numbers.js'
 export interface Comparison {
   readonly command: string
   readonly pipeline: number
-  /** Commands per second of redis-server, the median. */
+  /** The median commands per second for redis-server. */
   readonly redisPerSecond: number
-  /** Those of `CacheNode` relative to it, round by round. */
+  /** The throughput of `CacheNode` relative to redis-server, compared round by round. */
   readonly ratio: Spread
 }
 

@@ -18,7 +18,11 @@ const LOADS: readonly Load[] = [1, 16].flatMap((pipeline) => {
   return (['SET', 'GET'] as const).map((command) => ({ ...SHAPE, command, pipeline, requests }))
 })
 
-/** Commands per second. @throws Error if the server was fast because it did not find its keys */
+/**
+ * Returns the commands per second.
+ *
+ * @throws Error if more than 1% of reads miss, which would make the server look faster
+ */
 async function measure({ name, port }: Contender, load: Load): Promise<number> {
   const hitsNow = async (): Promise<number> => Number((await infoOf({ port })).keyspace_hits)
   const hitsBefore = await hitsNow()

@@ -13,9 +13,11 @@ export interface Servers {
 export interface Application {
   /** Reads the row through the cache. */
   read(): Promise<number>
-  /** Writes the row in a transaction, awaits `beforeCommit`, and does what the library asks for after the commit. */
+  /**
+   * Writes the row in a transaction, awaits `beforeCommit`, and then runs any invalidation that the library requires.
+   */
   write(count: number, beforeCommit: () => Promise<void>): Promise<void>
-  /** Waits until the cache knows of all commits, if it can. */
+  /** Waits until all earlier commits have invalidated their entries. Omitted if the library doesn't support this. */
   sync?(): Promise<void>
   close(): Promise<void>
 }
@@ -80,7 +82,7 @@ async function typeOrm({ postgres, redisPort }: Servers): Promise<Application> {
 
 async function prismaExtension({ postgres, redisPort }: Servers): Promise<Application> {
   type Transaction = { counter: { update(query: object): Promise<unknown> } }
-  // Generating needs no schema engine, which would be downloaded.
+  // `prisma generate` doesn't use the schema engine, so a placeholder path keeps Prisma from downloading it.
   const env = { ...process.env, CHECKPOINT_DISABLE: '1', PRISMA_SCHEMA_ENGINE_BINARY: process.execPath }
   execFileSync(process.execPath, [requirePeer.resolve('prisma/build/index.js'), 'generate'], { cwd: PEERS, env })
   const { PrismaClient } = requirePeer('@prisma/client')

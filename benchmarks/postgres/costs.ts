@@ -9,7 +9,7 @@ import type { PostgresServer } from '../test-support.js'
 import { countOf, follow, openPool, pgbench, ROWS, updateScript } from './database.js'
 import { type Backlog, COMMITS_PER_SECOND, FOLLOWED_TABLES, WRITERS, type WriterRounds } from './results.js'
 
-/** So that only `sync()` polls. */
+/** A polling interval so long that only `sync()` triggers a poll. */
 const NO_POLLS = '1h'
 
 /** One in 100 requests is a write, followed by `sync()`. Reads follow Zipf's law, and writes are spread evenly. */
@@ -35,9 +35,9 @@ export async function measureHitRate(
 }
 
 /**
- * Commits per second of one-row updates, without triggers and with triggers and a follower, by turns.
+ * Measures commits per second for single-row updates, alternating between a plain table and a followed one.
  *
- * @param flushDelay - added to each flush of the write-ahead log, as by a network disk or a synchronous standby, ms
+ * @param flushDelay - ms to add to each write-ahead log flush, to simulate a network disk or a synchronous standby
  */
 export async function measureWriters(
   server: PostgresServer,
@@ -61,8 +61,8 @@ export async function measureWriters(
 }
 
 /**
- * Returns the share of a core that the connection of a follower takes on the server: without writers, and while others commit
- * one-row updates to its tables. It needs Linux's `/proc`.
+ * Returns the fraction of a core that the follower's connection uses on the server, both when idle and while other
+ * clients commit single-row updates to its tables. It needs Linux's `/proc`.
  */
 export async function measureFollower(
   server: PostgresServer,
@@ -77,7 +77,7 @@ export async function measureFollower(
   const [{ pid }] = (await pool.query('select pg_backend_pid() as pid')).rows
   const cpuSeconds = () => Number(readFileSync(`/proc/${pid}/schedstat`, 'utf8').split(' ')[0]) / 1e9
   const shareDuring = async (work: (seconds: number) => Promise<unknown>): Promise<number> => {
-    // The first calls of a function plan its queries.
+    // Warm up first, because PostgreSQL plans a function's queries during its first calls.
     await work(1)
     const [before, began] = [cpuSeconds(), performance.now()]
     await work(seconds)
@@ -92,7 +92,7 @@ export async function measureFollower(
   return { idle, busy }
 }
 
-/** Lets a follower miss so many statements, each on another row, and then catch up. */
+/** Inserts `statements` rows, one per statement, without polling. Then measures how the follower catches up. */
 export async function measureBacklog(server: PostgresServer, statements: number): Promise<Backlog> {
   const pool = openPool(server, 1)
   const db = await follow(new TTLCache(), pool, NO_POLLS)

@@ -7,16 +7,16 @@ import type { Cache } from '@mtaio/core'
 import { followPostgres, type PostgresFollower, postgresSetup } from '@mtaio/core/postgres'
 import { findPostgres, type PostgresServer } from '../test-support.js'
 
-/** From `dist/postgres`. The peers are not installed with the workspace. */
+/** The other libraries are installed separately from the workspace. The path is relative to `dist/postgres`. */
 export const PEERS = new URL('../../postgres/peers/', import.meta.url)
 export const requirePeer = createRequire(new URL('package.json', PEERS))
 
-/** The default of `followPostgres`, ms. */
+/** The default polling interval of `followPostgres`, in ms. */
 export const INTERVAL = 100
 export const ROWS = 1000
 export const TABLES = { counters: ['id'] }
 
-/** The part of a pool of `pg` that is used here. */
+/** The subset of `pg.Pool` that the benchmark uses. */
 export interface Pool {
   query(text: string, values?: unknown[]): Promise<{ rows: Record<string, number>[] }>
   end(): Promise<void>

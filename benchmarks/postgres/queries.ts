@@ -9,7 +9,10 @@ import { callTable, memorySummary, type QueryResults, quietTable, shopTable } fr
 import { measureShop } from './queries/shop.js'
 import { measureCalls } from './queries/single-calls.js'
 
-/** `texts` is above the limits in `shape.ts` and `cacheability-analyzer.ts` of `packages/core/src/query-cache`. */
+/**
+ * `texts` is the number of distinct SQL strings to send. It exceeds the limits in `shape.ts` and
+ * `cacheability-analyzer.ts`, in `packages/core/src/query-cache`.
+ */
 const FULL = {
   shop: {
     busy: { rate: 100, cycles: 12 },

@@ -5,19 +5,19 @@ import { bytes, count, duration } from '../report/numbers.js'
 
 export const WRITERS = 16
 export const FOLLOWED_TABLES = 20
-/** What others write while a follower's CPU time is measured. */
+/** The write rate while a follower's CPU time is measured. */
 export const COMMITS_PER_SECOND = 100
 
 export interface Reads {
   readonly writes: number
-  /** Writes after which a counted read was stale. */
+  /** The number of writes that were followed by at least one stale read. */
   readonly missedWrites: number
   readonly reads: number
   readonly staleReads: number
 }
 
 export interface Staleness {
-  /** Two polling intervals after the application's transactions, and after the writes of another program. */
+  /** Reads made two polling intervals after a write by the application (`own`) or by another program (`foreign`). */
   readonly own: Reads
   readonly foreign: Reads
   readonly afterSync: Reads | undefined
@@ -51,14 +51,14 @@ export interface PostgresResults {
   readonly staleness: Readonly<Record<string, Staleness>>
   readonly hitRate: { readonly row: number; readonly table: number }
   readonly writers: readonly WriterRounds[]
-  /** The share of a core that a follower costs the database without writers. */
+  /** The fraction of a core that a follower uses on the database server when there are no writes. */
   readonly idle: number
-  /** The same while others commit. */
+  /** The fraction of a core that it uses at `COMMITS_PER_SECOND`. */
   readonly busy: number
   readonly backlogs: readonly Backlog[]
 }
 
-/** All tables and sentences of a run. */
+/** Formats all of a run's tables and its summary. */
 export function postgresParagraphs(results: PostgresResults): string[] {
   const { staleness, writers, backlogs } = results
   return [stalenessTable(staleness), writerTable(writers), backlogTable(backlogs), followerSummary(results)]
@@ -80,7 +80,7 @@ export function stalenessTable(staleness: PostgresResults['staleness']): string 
   }
   const rows = Object.entries(staleness).map(([name, { own, foreign, afterSync, delays }]) => {
     const sorted = delays.toSorted((a, b) => a - b)
-    // The delays of a cache that misses writes would be those of its lucky cases.
+    // If a cache missed any writes, its delays only cover the successful cases, so don't show them.
     const isComplete = delays.length === own.writes + foreign.writes
     const delay = isComplete ? [0.5, 1].map((share) => duration(quantile(sorted, share))).join(' / ') : ''
     return [name, missed(own), missed(foreign), stale(own, foreign), afterSync ? stale(afterSync) : '', delay]

@@ -10,7 +10,7 @@ const OPEN_FOR = 10
 /** For how long reads are counted after each write, ms. */
 const WATCH_FOR = 30
 
-/** @param writes - by the application; another program makes half as many */
+/** @param writes - the number of writes by the application. Another program then makes half as many. */
 export async function measureStaleness(application: Application, other: Pool, writes: number): Promise<Staleness> {
   const row = new WatchedRow(application, await countOf(other, HOT_ROW))
   const byApplication = (count: number) => application.write(count, () => sleep(OPEN_FOR))
@@ -25,11 +25,11 @@ export async function measureStaleness(application: Application, other: Pool, wr
 }
 
 class WatchedRow {
-  /** From the end of each write to the end of the first read that showed it, ms. Writes that never showed are missing. */
+  /** The time from each write to the first read that returned it, in ms. Writes that were never read are omitted. */
   readonly delays: number[] = []
-  /** The latest write, until a read has shown it. */
+  /** The latest write, if no read has returned it yet. */
   #unseen: { readonly count: number; readonly at: number } | undefined
-  /** While reads are counted: the write that they must show. */
+  /** The write that reads are expected to return, and their counts. Only set while reads are being counted. */
   #due: { readonly count: number; reads: number; stale: number } | undefined
   #isReading = true
   readonly #readers: Promise<void>[]
@@ -41,11 +41,11 @@ class WatchedRow {
     this.#readers = Array.from({ length: READERS }, () => this.#read())
   }
 
-  /** Counts the reads that begin after each write and its `grace`. */
+  /** Makes each write, waits for `grace`, and then counts the stale reads. */
   async watch(writes: number, write: (count: number) => Promise<unknown>, grace: () => Promise<void>): Promise<Reads> {
     const totals = { writes, missedWrites: 0, reads: 0, staleReads: 0 }
     for (let done = 0; done < writes; done++) {
-      // Writes must not fall into step with the polls.
+      // A random delay keeps the writes from synchronizing with the polls.
       await sleep(Math.random() * INTERVAL)
       const count = ++this.count
       await write(count)

@@ -26,7 +26,7 @@ const postmaster = await postgres.psql("select split_part(pg_read_file('postmast
 async function cpuOfEndedConnections(): Promise<number> {
   const writers = "select count(*) from pg_stat_activity where application_name = 'pgbench'"
   while ((await postgres.psql(writers)) !== '0') await sleep(50)
-  // A process leaves that view a moment before its parent collects it.
+  // A process disappears from `pg_stat_activity` shortly before its parent reaps it.
   await sleep(200)
   const fields = readFileSync(`/proc/${postmaster}/stat`, 'utf8').split(') ')[1].split(' ')
   return ((Number(fields[13]) + Number(fields[14])) * 1000) / TICKS_PER_SECOND

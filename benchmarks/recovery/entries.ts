@@ -11,7 +11,7 @@ export interface Contents {
   readonly values: 'mixed' | 'small'
 }
 
-/** The first row that fits the number of an entry gives its size. */
+/** An entry gets the size from the first row whose `every` divides its ID. */
 const SIZES = [
   { every: 5000, bytes: 500_000 },
   { every: 1000, bytes: 50_000 },
@@ -27,7 +27,7 @@ export function bystanderKey(id: number): string {
   return `entry:${id}`
 }
 
-/** @param isFlooded - also stores a key of the flood for every tenth bystander, so that the harm grows with the size */
+/** @param isFlooded - also stores one `FLOOD` key per ten bystanders, so that missed deletes grow with the cache */
 export function fill(nodes: string[], contents: Contents, isFlooded: boolean): Promise<void> {
   return withClient(nodes, async (cache) => {
     for (const ids of batchesOf(contents.entries)) {
@@ -40,7 +40,9 @@ export function fill(nodes: string[], contents: Contents, isFlooded: boolean): P
   })
 }
 
-/** Counts what a new client finds on one server alone. */
+/**
+ * Reads one server with a new client, and counts the intact bystanders and the entries that should have been deleted.
+ */
 export function countLeft(node: string, contents: Contents): Promise<{ bystanders: number; undeleted: number }> {
   return withClient([node], async (cache) => {
     const left = { bystanders: 0, undeleted: 0 }
@@ -69,7 +71,7 @@ function bystanderValue(id: number, { values }: Contents): string {
 
 async function withClient<R>(nodes: string[], use: (cache: DistributedCache<string>) => Promise<R>): Promise<R> {
   const cache = new DistributedCache<string>({ nodes, defaultTtl: '1d', operationTimeout: 30 })
-  // A client that lists one of two servers reports that.
+  // A client that's configured with only one of the two servers emits an error about the mismatch.
   cache.on('error', () => undefined)
   try {
     return await use(cache)

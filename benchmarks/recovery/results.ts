@@ -7,12 +7,12 @@ import type { Tally } from './worker.js'
 export interface Recovery extends Contents, Readonly<Tally> {
   readonly title: string
   readonly ms: number
-  /** Both leave out the cost of the traffic. */
+  /** This and `cpuMicrosPerEntry` exclude the cost of the application's own traffic. */
   readonly commandsPerEntry: number
   readonly cpuMicrosPerEntry: number
-  /** How far the memory of the healthy server, or of the only one, has risen at its peak. */
+  /** The peak memory growth on the healthy server, or on the only server if there's just one. */
   readonly serverBytes: number
-  /** How many of the entries the harmed server holds at the end. */
+  /** How many of the entries the failed server holds after recovery. */
   readonly bystanders: number
 }
 

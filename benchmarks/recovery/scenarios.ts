@@ -6,7 +6,7 @@ import type { Worker } from './worker.js'
 
 interface Stage {
   readonly servers: RedisServer[]
-  /** The application reaches the first server through it. */
+  /** The proxy between the application and the first server. */
   readonly proxy: FaultProxy
   readonly worker: WorkerProcess<Worker>
   readonly entries: number
@@ -20,7 +20,7 @@ export interface Scenario {
   recover(stage: Stage): void | Promise<void>
 }
 
-/** The default of the option `namespace`. */
+/** The default value of the `namespace` option. */
 export const ROOT = 'mtaio'
 const CUT = { what: 'cut' } as const
 
@@ -55,7 +55,7 @@ export const SCENARIOS = {
 
 export type ScenarioName = keyof typeof SCENARIOS
 
-/** @param timeout - of the flood, in seconds: a second server needs the time to take all deletions */
+/** @param timeout - for the bulk delete, in seconds. With two servers, the healthy one needs time to process it. */
 function overflow(title: string, servers: number, timeout: number): Scenario {
   return {
     title,

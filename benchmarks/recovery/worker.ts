@@ -45,7 +45,11 @@ export class Worker {
     return user + system
   }
 
-  /** @param timeout - in seconds. The call rejects if no server is left, and its deletions are queued all the same */
+  /**
+   * Deletes enough keys to overflow the retry queue. The deletes are queued even if the call rejects.
+   *
+   * @param timeout - in seconds
+   */
   async flood(timeout: number): Promise<void> {
     await Promise.allSettled([this.#cache.with({ timeout }).deleteMany(FLOOD)])
     await until(async () => this.#hasOverflowed)
@@ -55,7 +59,7 @@ export class Worker {
     await this.#cache.repair()
   }
 
-  /** Whether all servers are up, and have all that was queued for them. */
+  /** Whether all servers are up and their retry queues are empty. */
   hasDelivered(): boolean {
     return this.#cache.getStats().nodes.every(({ up, hints }) => up && hints === 0)
   }

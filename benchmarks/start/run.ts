@@ -14,7 +14,9 @@ import { type StartRow, startTable } from './results.js'
 
 interface Program {
   readonly package: string
-  /** Stores `'value'`, and leaves what it reads back in `answer`. It has the package as `library`, and the server's `port`. */
+  /**
+   * Code that stores `'value'` and reads it into `answer`. It can use `library` (the package) and the server's `port`.
+   */
   readonly code: string
 }
 
@@ -74,7 +76,7 @@ function measure({ title, ours, peer }: Contest, loader: StartRow['loader']): St
   }
 }
 
-/** Runs the program in a new process. The start of Node itself does not count. */
+/** Runs the program in a new process, and returns its CPU time in ms, excluding the startup of Node.js itself. */
 function cpuTimeOf(program: Program, loader: StartRow['loader']): number {
   const source = `(async (port) => {
     const before = process.cpuUsage()
@@ -84,7 +86,7 @@ function cpuTimeOf(program: Program, loader: StartRow['loader']): number {
     if (answer !== 'value') throw new Error('the answer is wrong')
     process.stdout.write(String((user + system) / 1000), () => process.exit())
   })(${server.port})`
-  // Beside this file it finds the installed packages.
+  // Write the program next to this file, so that it can resolve the installed packages.
   const file = fileURLToPath(new URL(loader === 'import' ? 'program.mjs' : 'program.cjs', import.meta.url))
   writeFileSync(file, source)
   const env = { ...process.env, NODE_OPTIONS: '', NODE_COMPILE_CACHE: '', NODE_ENV: 'production' }

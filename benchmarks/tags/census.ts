@@ -6,16 +6,16 @@ export interface Census {
   /** `used_memory` */
   readonly serverBytes: number
   readonly entries: number
-  /** All keys that are no entries: markers of tags and namespaces, and the state of the format. */
+  /** The number of keys that aren't entries: tag and namespace markers, and format metadata. */
   readonly bookkeepingKeys: number
-  /** By `MEMORY USAGE`, which leaves out the server's hash tables. */
+  /** The size of those keys according to `MEMORY USAGE`, which excludes the server's hash tables. */
   readonly bookkeepingBytes: number
   readonly keysWithoutTtl: number
-  /** Among the markers of the measured tags; 0 if none has a TTL. */
+  /** The longest TTL among the measured tags' markers, or 0 if none has a TTL. */
   readonly longestTagTtlSeconds: number
 }
 
-/** One page of `SCAN`, weighed on the server: a million replies would take longer than the benchmark. */
+/** Measures one `SCAN` page on the server. A million separate commands would take longer than the benchmark. */
 const WEIGH_PAGE = `
 local page = redis.call('SCAN', ARGV[1], 'MATCH', 'mtaio[^:]*', 'COUNT', 2000)
 local bytes, longest = 0, 0

@@ -21,7 +21,10 @@ interface Options {
 const FULL = { tags: [100_000, 1_000_000], withoutTtl: 100_000 }
 const QUICK = { tags: [20_000], withoutTtl: 5000 }
 const TTL_SECONDS = 3600
-/** A sweep that began during the writes leaves some markers to the next one, and rests four times as long as it took. */
+/**
+ * The time limit for cleanup. A sweep that starts during the writes leaves some markers for the next sweep, which only
+ * starts after a pause of four times the first one's duration.
+ */
 const SWEEP_LIMIT_MS = 900_000
 const WORKER = new URL('worker.js', import.meta.url)
 

@@ -23,7 +23,7 @@ export class Worker {
     this.#cache = new DistributedCache({ nodes: `127.0.0.1:${port}`, defaultTtl, operationTimeout: 30 })
   }
 
-  /** Also connects and has the code compiled, so that neither counts as memory for tags. */
+  /** Writing these also connects and warms up the client, so that neither counts toward the memory used by tags. */
   async writeBystanders(): Promise<void> {
     await inBatches(BYSTANDERS, (ids) =>
       Promise.all(ids.map((id) => this.#cache.set(`order:${id}`, VALUE, { tags: [`order:${id}`], ttl: '1h' }))),

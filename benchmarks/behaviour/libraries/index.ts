@@ -1,7 +1,7 @@
 /** Maps each library to its adapter. Imports are lazy, so a probe process loads only the library that it tests. */
 import type { Library } from '../library.js'
 
-/** Ours, and those that docs/comparison.md compares, in the order of the table. */
+/** mtaio's caches and the libraries that docs/comparison.md compares, in column order. */
 const FILES: Record<string, () => Promise<{ libraries: Library[] }>> = {
   TTLCache: () => import('./mtaio.js'),
   withCache: () => import('./mtaio.js'),
@@ -18,7 +18,7 @@ export const OURS: readonly string[] = ['TTLCache', 'withCache', 'DistributedCac
 
 export const LIBRARY_NAMES: readonly string[] = Object.keys(FILES)
 
-/** Reads one library's file. Rejects for a name that is none. */
+/** Imports a library's adapter. Rejects if the name is unknown. */
 export async function libraryNamed(name: string): Promise<Library> {
   const file = FILES[name]
   const found = file === undefined ? undefined : (await file()).libraries.find((one) => one.name === name)

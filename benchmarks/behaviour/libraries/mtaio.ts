@@ -15,7 +15,7 @@ const local: Library = {
   listening(listener) {
     const cache = new TTLCache<unknown>()
     cache.on('set', listener)
-    // What a listener throws becomes this event.
+    // A listener's exception is emitted as an `error` event.
     cache.on('error', () => {})
     return subjectOf(cache)
   },

@@ -13,7 +13,7 @@ export const libraries: Library[] = [
         ...(max !== undefined && { maxKeys: max }),
         ...(ttl !== undefined && { stdTTL: ttl }),
       })
-      // It evicts nothing, and tells of what expired.
+      // node-cache never evicts, so it only reports expired entries.
       if (onRemoved) cache.on('expired', (key: string) => onRemoved(key, 'expired'))
       return {
         get: (key) => cache.get(key),

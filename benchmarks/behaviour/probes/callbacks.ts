@@ -2,11 +2,11 @@
 import type { Library, Subject, Wishes } from '../library.js'
 import { held, inUnit, outcomeOf, type Probe, put, sleep, threw } from '../probe.js'
 
-/** Room for two entries that live for an hour. */
+/** Opens a cache with a capacity of two entries and a one-hour TTL. */
 const small = async (library: Library, onRemoved: NonNullable<Wishes['onRemoved']>): Promise<Subject> =>
   library.open!({ max: 2, ...(library.ttl && { ttl: inUnit(library, 3_600_000) }), onRemoved }, undefined)
 
-/** More than any library stores before it evicts. */
+/** Enough keys to make every library exceed its capacity. */
 const KEYS = [...'abcdefghijkl']
 
 export const probes: Probe[] = [
@@ -61,7 +61,7 @@ export const probes: Probe[] = [
       await time.advance(10_002)
       await held(subject, 'k')
       await held(subject, 'k')
-      // Long enough for a sweep, where there is one.
+      // Wait long enough for periodic cleanup to run, if the library has it.
       await time.advance(600_000)
       if (reported.length === 0) return 'not called'
       return `${reported.length === 1 ? 'once' : `${reported.length} times`}: ${reported[0] ?? 'no reason'}`

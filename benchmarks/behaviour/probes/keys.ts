@@ -3,7 +3,7 @@ import { seededRandom } from '../../measure/random.js'
 import type { Memoized } from '../library.js'
 import { outcomeOf, type Probe, put, threw } from '../probe.js'
 
-/** Whether two lists of arguments are one call to a memoizer. */
+/** Creates a probe that tests whether a memoizer maps two argument lists to the same key. */
 function pair(id: string, title: string, one: () => unknown[], other: () => unknown[]): Probe {
   return {
     id,

@@ -5,7 +5,7 @@ import { held, inUnit, openWithTtl, outcomeOf, type Probe, put, threw } from '..
 
 const DAY = 86_400_000
 
-/** What comes of a TTL, where the default is a minute if a set can say otherwise. */
+/** Reports when an entry with this TTL expires. If `set` accepts a TTL, the cache's default TTL is one minute. */
 async function lifetime(library: Library, ttl: number, time: FakeTime): Promise<string | undefined> {
   if (!library.open || !library.ttl) return undefined
   const outcome = await outcomeOf(() => openWithTtl(library, ttl, time))

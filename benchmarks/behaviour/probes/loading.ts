@@ -2,7 +2,7 @@
 import type { Library, Subject } from '../library.js'
 import { held, outcomeOf, type Probe, sleep, slowLoad, threw } from '../probe.js'
 
-/** A load is in flight while the key is changed; what is cached when it is over? */
+/** Changes a key while its load is in flight, and reports which value ends up cached. */
 async function fill(
   library: Library,
   change: ((subject: Subject) => unknown) | undefined,
@@ -25,7 +25,7 @@ async function fill(
 
 const opened = async (library: Library): Promise<Subject> => (await library.open?.({}, undefined)) ?? {}
 
-/** Ten callers at once of one key. */
+/** Makes ten concurrent `getOrSet` calls for one key. */
 async function ten(
   subject: Subject,
   load: () => Promise<unknown>,

@@ -18,9 +18,9 @@ export interface Contender {
   readonly sessionStore: SessionStore
   readonly rateLimitStore: RateLimitStore
   page(id: number): Promise<Page>
-  /** Inside a transaction, it is given that transaction's connection. */
+  /** Inside a transaction, the caller passes that transaction's connection. */
   product(id: number, connection?: Connection): Promise<Product>
-  /** Runs a transaction that changes a product, and then does what makes the cache show the change. */
+  /** Runs a transaction that changes a product, and then invalidates the cached product. */
   changeProduct<R>(id: number, transaction: () => Promise<R>): Promise<R>
   /** Adds one to the counter that all pages share. */
   countView(): Promise<unknown>

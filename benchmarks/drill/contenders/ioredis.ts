@@ -1,11 +1,11 @@
 /**
- * A cache written by hand on ioredis, with the remedies that careful teams use:
+ * A handwritten cache on ioredis, with the safeguards that careful teams use:
  *
- * - Commands wait for a stalled or restarting server, so that a short outage does not reach the database.
+ * - Commands wait for a stalled or restarting server, so that a short outage doesn't reach the database.
  * - A failed read is a miss, and a failed write is ignored.
- * - Requests for one key share a load.
- * - Only the parts of a page are cached, so no list of pages has to be invalidated.
- * - A changed product is deleted twice, in case a load that was under way has stored the old row.
+ * - Concurrent requests for one key are coalesced into one load.
+ * - Only products and reviews are cached, not whole pages, so a change doesn't have to invalidate a list of pages.
+ * - A changed product is deleted twice, in case an in-flight load has stored the stale row.
  */
 import { RedisStore as RedisSessionStore } from 'connect-redis'
 import { Redis } from 'ioredis'
@@ -14,7 +14,7 @@ import type { Connection, Product, Review } from '../database.js'
 import { composePage } from '../page.js'
 import { type Backends, type Contender, SESSION_TIMEOUT_SECONDS, TTL_SECONDS } from './contender.js'
 
-/** Many times as long as a query, and within the time that the drill allows for an invalidation. */
+/** Much longer than a query takes, but within the drill's grace period for stale prices. */
 const SECOND_DELETION_MS = 500
 
 export function handWritten({ database, redisPort, productCount }: Backends): Contender {
@@ -61,7 +61,7 @@ export function connect(port: number): Redis {
   return redis.on('error', () => {})
 }
 
-/** Sessions, the rate limit and the counter, by the usual libraries for them. */
+/** Stores sessions and rate limits with the usual Redis libraries, and counts views with `INCR`. */
 export function storesOn(redis: Redis): Pick<Contender, 'sessionStore' | 'rateLimitStore' | 'countView'> {
   const sendCommand = (command: string, ...args: string[]) => redis.call(command, ...args) as Promise<RedisReply>
   return {
@@ -71,7 +71,7 @@ export function storesOn(redis: Redis): Pick<Contender, 'sessionStore' | 'rateLi
   }
 }
 
-/** Never rejects: the change has been committed, whether or not the cache hears of it. */
+/** Never rejects, because the change is already committed even if the invalidation fails. */
 export async function deleteTwice(deleteEntry: () => Promise<unknown>): Promise<void> {
   const attempt = (): Promise<unknown> => deleteEntry().catch(() => {})
   await attempt()

@@ -12,7 +12,7 @@ import { type Backends, type Contender, SESSION_TIMEOUT_SECONDS, TTL_SECONDS } f
 export async function mtaio(backends: Backends, follower: 'own connection' | 'shared pool'): Promise<Contender> {
   const { database, redisPort, productCount } = backends
   const cache = new DistributedCache({ nodes: [`127.0.0.1:${redisPort}`], defaultTtl: TTL_SECONDS, inheritTags: true })
-  // The drill judges by what the shop's customers get.
+  // Cache errors only matter to the drill if they affect a response.
   cache.on('error', () => {})
   const polls = follower === 'shared pool' ? database.pool : openPool(database.url, 1)
   const db = await followPostgres(cache, { tables: TABLES, query: (text, values) => polls.query(text, values) })

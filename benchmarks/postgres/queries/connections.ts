@@ -10,12 +10,12 @@ import { TABLES } from './catalogue.js'
 const pg: typeof Pg = requirePeer('pg')
 
 export interface Connections {
-  /** For the readers' pool. */
+  /** The client class for the pool that serves reads. */
   readonly Client: typeof Pg.Client
   readonly Pool: typeof Pg.Pool
   /** Runs reads that may be cached. */
   cached<T>(work: () => Promise<T>): Promise<T>
-  /** The round trips so far. Those of the readers include the queries for a session's state. */
+  /** The round trips so far. `readers` includes the queries that check a session's state. */
   readonly roundTrips: { readers: number; follower: number }
   getStats?(): QueryStats
   close(): Promise<void>
@@ -30,7 +30,7 @@ export function plainConnections(): Connections {
 /** Uses `cachedDriver`, with the default options. `close` also closes the cache. */
 export function scopedConnections(url: string, cache: Cache): Connections {
   const roundTrips = { readers: 0, follower: 0 }
-  // The connection for polls is of this class, and those of the pool are of its subclasses.
+  // The follower's connection is an instance of this exact class, while pooled connections use subclasses.
   const Base: typeof Pg.Client = counting(pg.Client, (client) => {
     if (client.constructor === Base) roundTrips.follower++
     else roundTrips.readers++
@@ -69,7 +69,7 @@ export async function cachedConnections(url: string, cache: Cache): Promise<Conn
   }
 }
 
-/** Its connections stay open, because the CPU time of their server processes is read at the end. */
+/** Opens a pool that never closes idle connections, because their server processes' CPU time is read at the end. */
 export function openPool(url: string, { Client, Pool }: Pick<Connections, 'Client' | 'Pool'> = pg, max = 1): Pg.Pool {
   return new Pool({ connectionString: url, Client, max, idleTimeoutMillis: 0 })
 }
@@ -83,7 +83,7 @@ function counting(Client: typeof Pg.Client, onRoundTrip: (client: Pg.Client) => 
   return class extends Client {
     constructor(config?: string | Pg.ClientConfig) {
       super(config)
-      // The first such message ends the login.
+      // Skip the first ReadyForQuery message, which only completes the login.
       this.connection.once('readyForQuery', () => this.connection.on('readyForQuery', () => onRoundTrip(this)))
     }
   }

@@ -9,16 +9,19 @@ import type { MemoryFigures } from './results.js'
 const CONNECTIONS = 4
 /** The cache is so small that nearly all growth is outside of it. */
 const CACHED_RESULTS = 10
-/** The client forgets half of its texts at once, so its memory rises and falls. The samples span more than one such cycle. */
+/**
+ * The client evicts half of its remembered SQL strings at a time, so its memory rises and falls. The samples span more
+ * than one such cycle.
+ */
 const SAMPLES = 16
 const TEXTS_PER_SAMPLE = 250
 
 export interface TextSender {
-  /** Goes on until so many texts have been sent altogether. */
+  /** Sends queries until the total number of SQL strings reaches `texts`. */
   sendUpTo(texts: number): Promise<MemoryFigures>
 }
 
-/** One text in eight differs from the others in its values, and is cached. The rest each have a shape of their own. */
+/** One query in eight differs only in its literal values, and is cached. The rest each have a unique shape. */
 function textOf(index: number): string {
   const select = selectById('products', index % PRODUCTS)
   return index % 8 === 0 ? `${select} LIMIT ${index + 1}` : select.replace('"Product_id"', `"id_${index}"`)

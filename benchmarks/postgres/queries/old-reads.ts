@@ -15,7 +15,7 @@ export class PriceHistory {
     this.#replacedAt.set(productId, [...(this.#replacedAt.get(productId) ?? []), committedAt])
   }
 
-  /** Returns for how long the oldest of these prices had been replaced, or `undefined` if all were current. */
+  /** Returns how long the stalest price had been outdated at `readAt`, or `undefined` if all prices were current. */
   ageOf(prices: readonly Price[], readAt: number): number | undefined {
     const replacedAt = prices.map(
       ({ productId, amount }) => this.#replacedAt.get(productId)?.[amount - FIRST_AMOUNT] ?? readAt,

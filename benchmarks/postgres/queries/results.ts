@@ -8,7 +8,7 @@ export const BASELINE = 'plain pg'
 export const IN_MEMORY = '`cachedDriver` in memory'
 
 export interface Usage {
-  /** All that reached the database, including the writes and the follower's queries. */
+  /** All queries that reached the database, including the writes and the follower's queries. */
   readonly queries: number
   /** Polls, reads of the catalog, and analyses. */
   readonly followerQueries: number
@@ -30,7 +30,7 @@ export interface Phase {
 }
 
 export interface PageFigures {
-  /** Of a page, ms. */
+  /** The latency per page, in ms. */
   readonly latency: { readonly median: number; readonly p99: number }
   /** Pages with a price that had been replaced when their request began. */
   readonly oldReads: number
@@ -51,10 +51,10 @@ export interface ShopResults {
 
 export interface CallFigures {
   readonly ms: number
-  /** The time relative to plain pg with the same kind of text. */
+  /** The time relative to plain pg with the same kind of query (parameterized or with inline values). */
   readonly ratio: Spread
   readonly calls: number
-  /** To PostgreSQL, on the caller's connection. */
+  /** The round trips to PostgreSQL on the caller's connection. */
   readonly roundTrips: number
 }
 

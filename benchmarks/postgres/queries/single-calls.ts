@@ -15,10 +15,13 @@ import {
 } from './connections.js'
 import type { CallFigures, CallName } from './results.js'
 
-/** A turn reads each of so many rows once. */
+/** The number of rows that a caller reads per turn, once each. */
 const ROWS = 100
 const WARM_UP_ROUNDS = 15
-/** On a busy machine a few lookups time out, which does not move a median. */
+/**
+ * The fraction of calls that must hit or bypass as expected. On a busy machine, a few lookups time out, which doesn't
+ * affect the median.
+ */
 const LEAST_SHARE = 0.9
 
 type Send = (pool: Pg.Pool, id: number) => Promise<unknown>
@@ -26,7 +29,7 @@ type Send = (pool: Pg.Pool, id: number) => Promise<unknown>
 const [FOLLOWED, NOT_FOLLOWED] = [selectById('products', '$1'), selectById('drafts', '$1')]
 const followedRow: Send = (pool, id) => pool.query(FOLLOWED, [id])
 const otherRow: Send = (pool, id) => pool.query(NOT_FOLLOWED, [id])
-/** The limit makes each text new, so the client has to split each into its tokens. */
+/** An increasing `LIMIT` makes every SQL string unique, so the client has to tokenize each one. */
 let limit = 0
 const otherRowInText: Send = (pool, id) => pool.query(`${selectById('drafts', id)} LIMIT ${++limit}`)
 
@@ -75,7 +78,7 @@ class Caller {
   #roundTrips = 0
   #asExpected = 0
 
-  /** @param expected - the count of `getStats()` that each call must raise */
+  /** @param expected - the `getStats()` counter that each call should increment */
   constructor(
     url: string,
     private readonly connections: Connections,
@@ -86,8 +89,8 @@ class Caller {
   }
 
   /**
-   * Until its shape is analysed, a query is bypassed for another reason than the one that is to be measured. A query
-   * outside of a scope does the most work on a connection that has served a scope, so that is measured.
+   * Waits until the query has been analyzed, because until then it bypasses the cache for an unrelated reason. This
+   * also uses the connection in a scope, which is the worst case for later queries outside of a scope.
    */
   async awaitAnalysis(): Promise<void> {
     const { getStats } = this.connections

@@ -13,10 +13,12 @@ export interface Storefront {
   clearCache(): Promise<void>
 }
 
-/** TypeORM's own cache. It keeps results on Redis or in a table, and Redis is the one that spares the database. */
+/**
+ * Settings for TypeORM's own cache. It stores results in Redis, because its other option, a table, adds database load.
+ */
 export interface OrmCache {
   readonly redisPort: number
-  /** ms */
+  /** The TTL, in ms. */
   readonly duration: number
 }
 
