@@ -1,8 +1,8 @@
-/** Bytes that are reachable, on the heap and outside of it. Needs `--expose-gc`. */
+/** Measures the reachable memory in bytes, both on and off the heap. Needs `--expose-gc`. */
 import { setTimeout as delay } from 'node:timers/promises'
 
 export async function bytesHeld(): Promise<number> {
-  // The memory of typed arrays is freed a little after their owners.
+  // A typed array's memory is freed shortly after the array itself is collected.
   for (let time = 0; time < 3; time++) {
     await globalThis.gc!()
     await delay(5)

@@ -8,7 +8,7 @@ export function benchmarkCommand(name: string, description: string): Command {
   return new Command(`npm run bench -- ${name}`).description(description)
 }
 
-/** Whether the command line has changed nothing, so that the result may replace the stored one. */
+/** Whether the benchmark was run without options. Only such a run replaces the stored result. */
 export function hasDefaultOptions(): boolean {
   return process.argv.length === 2
 }

@@ -7,7 +7,7 @@ export function seededRandom(seed: number): () => number {
   return () => draw(2 ** 32)
 }
 
-/** The same items in another order, each order equally likely (Fisher–Yates). The given list stays as it is. */
+/** Returns a uniformly shuffled copy of the items (Fisher–Yates). */
 export function shuffled<T>(items: Iterable<T>, random: () => number): T[] {
   const list = [...items]
   for (let last = list.length - 1; last > 0; last--) {

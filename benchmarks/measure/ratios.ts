@@ -3,23 +3,23 @@
  * so background load affects both sides of a ratio. Times from different rounds are never compared.
  */
 
-/** The middle of some numbers, and how far they lie apart. */
+/** The median, range, and quartiles of a sample. */
 export interface Spread {
   readonly median: number
   readonly min: number
   readonly max: number
-  /** First and third quartile: half of the rounds lie between. */
+  /** The first and third quartiles. Half of the rounds fall between them. */
   readonly q1: number
   readonly q3: number
-  /** How many numbers it was drawn from. */
+  /** The sample size. */
   readonly rounds: number
 }
 
 /**
- * The value below which a share of the numbers lies, interpolated between neighbours.
+ * Returns a quantile, interpolating between neighboring values.
  *
- * @param sorted - ascending, at least one
- * @param share - 0 to 1; 0.5 is the median
+ * @param sorted - at least one number, in ascending order
+ * @param share - a fraction from 0 to 1, where 0.5 is the median
  */
 export function quantile(sorted: ArrayLike<number>, share: number): number {
   const place = (sorted.length - 1) * share
@@ -28,7 +28,7 @@ export function quantile(sorted: ArrayLike<number>, share: number): number {
   return below + (above - below) * (place - Math.floor(place))
 }
 
-/** Median and spread of the numbers; `undefined` of none. */
+/** Returns the median and spread of the numbers, or `undefined` for an empty list. */
 export function spreadOf(numbers: readonly number[]): Spread | undefined {
   if (numbers.length === 0) return undefined
   const sorted = [...numbers].sort((a, b) => a - b)

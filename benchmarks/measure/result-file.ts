@@ -14,9 +14,9 @@ export interface Environment {
   readonly commit: string
   readonly date: string
   readonly machine: string
-  /** Of Node, the server and the packages, by name. */
+  /** The versions of Node.js, the server, and the packages, by name. */
   readonly versions: Readonly<Record<string, string>>
-  /** The load average of a minute. The benchmark's own processes count in `after`. */
+  /** The one-minute load average. `after` includes the benchmark's own processes. */
   readonly load: { readonly before: number; readonly after: number }
   readonly seconds: number
 }
@@ -26,16 +26,16 @@ export type Saved<R> = R & { readonly environment: Environment }
 export interface SaveOptions {
   /** Only a run with the default options replaces the stored result. Others go to `NAME.partial.json`, which git ignores. */
   readonly isComplete: boolean
-  /** Those whose versions count. */
+  /** The installed packages whose versions should be recorded. */
   readonly packages?: readonly string[]
-  /** Of what was measured outside this process and its packages. */
+  /** Additional versions to record, such as that of a database server or another Node.js binary. */
   readonly versions?: Environment['versions']
   /** @defaultValue true */
   readonly usesRedis?: boolean
 }
 
 const FOLDER = new URL('../../', import.meta.url)
-/** Beside a server's version, `redis` would be taken for another server. */
+/** Next to the server's version, the package name `redis` would look like a second server. */
 const PACKAGE_TITLES: Readonly<Record<string, string>> = { redis: 'node-redis' }
 const loadAtStart = loadavg()[0]
 

@@ -6,10 +6,10 @@ import { fileURLToPath } from 'node:url'
 const PATIENCE_MS = 10 * 60_000
 
 /**
- * Starts a process for each job and lets them run one at a time. Returns what each passes to `finish`; `undefined` for one
- * that failed, which does not cost the others their results.
+ * Starts a process for each job and lets them run one at a time. Returns the result that each passes to `finish`. If a
+ * process fails, its result is `undefined` and the others continue.
  *
- * @param script - gets its job as JSON, the first argument
+ * @param script - receives its job as JSON in the first argument
  */
 export async function measureByTurns<R>(
   script: URL,
@@ -22,12 +22,12 @@ export async function measureByTurns<R>(
       execPath,
       execArgv: ['--expose-gc'],
       timeout: PATIENCE_MS,
-      // Settings of the caller's Node are not for the measured one.
+      // Keep the parent's Node.js options from affecting the measurement.
       env: { ...process.env, NODE_OPTIONS: '', NODE_ENV: 'production' },
     })
     // `exit` can come before the last message.
     const ended = once(child, 'close')
-    /** Resolves with `false` when the process is over. */
+    /** Resolves with `true` when the worker is waiting for its next turn, or `false` when it has finished or failed. */
     const isWaiting = async () => {
       const [message] = await Promise.race([once(child, 'message'), ended])
       if (message === 'ready') return true
@@ -52,13 +52,15 @@ export async function measureByTurns<R>(
   return results
 }
 
-/** In such a process: waits while the others have their turns. */
+/** Called in a worker to wait for its next turn. */
 export async function nextTurn(): Promise<void> {
   process.send!('ready')
   await once(process, 'message')
 }
 
-/** In such a process: ends it. A contender's timers must not keep it. */
+/**
+ * Called in a worker to send its result. It forces an exit, because a library's timers could keep the process alive.
+ */
 export function finish(result: object): void {
   process.send!(result, () => process.exit())
 }

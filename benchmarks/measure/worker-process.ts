@@ -14,8 +14,8 @@ export interface WorkerProcess<T> {
 }
 
 /**
- * @param script - passes its object to `serve`
- * @param flags - further options of Node
+ * @param script - a module that calls `serve`
+ * @param flags - additional Node.js options
  */
 export async function startWorker<T>(
   script: URL,
@@ -25,7 +25,7 @@ export async function startWorker<T>(
 ): Promise<WorkerProcess<T>> {
   const child = fork(fileURLToPath(script), [JSON.stringify(settings)], {
     execArgv: ['--expose-gc', ...flags],
-    // Settings of the caller's Node are not for the measured one.
+    // Keep the parent's Node.js options from affecting the measurement.
     env: { ...process.env, NODE_OPTIONS: '', NODE_ENV: 'production' },
   })
   const ended = once(child, 'exit').then(([code, signal]): Response => ({ error: `ended with ${signal ?? code}` }))
@@ -48,7 +48,7 @@ export async function startWorker<T>(
   }
 }
 
-/** In such a process: creates the object from the settings, and answers calls until the parent is gone. */
+/** Called in a worker to create its object from the settings, and serve method calls until the parent disconnects. */
 export async function serve<S>(create: (settings: S) => object | Promise<object>): Promise<void> {
   process.on('disconnect', () => process.exit())
   const target = (await create(JSON.parse(process.argv[2]))) as Record<string, (...args: unknown[]) => unknown>

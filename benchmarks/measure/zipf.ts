@@ -7,7 +7,7 @@
  * exact for every exponent. It costs 8 bytes per rank and log2(n) steps per sample, before measuring starts.
  */
 
-/** The share of each rank: `shares[r]` is the probability of rank r, counted from 0. They add up to 1. */
+/** Returns the probability of each rank, starting at rank 0. The probabilities add up to 1. */
 export function zipfShares(ranks: number, exponent: number): Float64Array {
   const shares = new Float64Array(ranks)
   let sum = 0

@@ -11,7 +11,7 @@ export interface Bar {
   /** The range that the value stands for, drawn as a thin line. */
   readonly from?: number
   readonly to?: number
-  /** The value as it is written before the bar. */
+  /** The formatted value, shown to the left of the bar. */
   readonly text: string
   readonly emphasis: 'ours' | 'other'
 }
@@ -25,7 +25,7 @@ export interface Chart {
   readonly title: string
   /** Lines under the title. */
   readonly notes: readonly string[]
-  /** Where a line is drawn through each panel: what counts as 1. */
+  /** The reference value, drawn as a dashed line through each panel. */
   readonly baseline: { readonly value: number; readonly label: string }
   readonly panels: readonly Panel[]
 }

@@ -21,7 +21,7 @@ export function markdownTable(
   return [head, `| ${rule.join(' | ')} |`, ...body].join('\n')
 }
 
-/** Characters, not UTF-16 units. */
+/** Counts Unicode code points rather than UTF-16 code units. */
 function widthOf(text: string): number {
   return [...text].length
 }
