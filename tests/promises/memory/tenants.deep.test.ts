@@ -183,7 +183,7 @@ const SCENARIOS: Record<string, Scenario> = {
 
   async 'keeps an object that was derived from a handle usable'({ step, open, collect }) {
     const derive = (handle: Cache) =>
-      'sync' in handle ? (handle.sync as SyncCache) : (handle as SharedCache).with({ timeout: '1m' })
+      ('sync' in handle ? handle.sync : (handle as SharedCache).with({ timeout: '1m' })) as Cache
     const derived = derive(open())
     await step((t) => t.get('a'))
     await derived.get('b')
