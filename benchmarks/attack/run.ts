@@ -25,7 +25,7 @@ const list = <T>(count: number, item: (index: number) => T): T[] =>
 const ordinary = (index: number) => `session:${100_000_000 + index}`
 
 /** The keys that are cached before the attack, in either one format or several. */
-const SEEN: Readonly<Record<string, readonly string[]>> = {
+const INITIAL_KEYS: Readonly<Record<string, readonly string[]>> = {
   'running numbers': list(5000, ordinary),
   'mixed forms': list(5000, (index) => [ordinary(index), `${index * 7919}`, `/${index}/orders?page=1`][index % 3]),
 }
@@ -62,10 +62,10 @@ function cancelling(): string[] {
 }
 
 /** Returns the CPU time that each method takes for all the keys, in ms. */
-async function timesOf(keys: readonly string[], seen: readonly string[]): Promise<Record<string, number>> {
+async function timesOf(keys: readonly string[], initialKeys: readonly string[]): Promise<Record<string, number>> {
   const cache = new TTLCache<number>({ maxSize: 100_000 })
   const { sync } = cache
-  for (const key of seen) sync.set(key, 1)
+  for (const key of initialKeys) sync.set(key, 1)
   const times: Record<string, number> = {}
   const timed = async (name: string, run: () => unknown) => {
     const before = process.cpuUsage()
@@ -85,12 +85,12 @@ async function timesOf(keys: readonly string[], seen: readonly string[]): Promis
 async function attack(): Promise<void> {
   const rows = new Map<string, Record<string, number>[]>()
   for (let round = -1; round < ROUNDS; round++) {
-    for (const [state, seen] of Object.entries(SEEN)) {
-      const standard = await timesOf(ATTACKS.ordinary, seen)
+    for (const [state, initialKeys] of Object.entries(INITIAL_KEYS)) {
+      const baseline = await timesOf(ATTACKS.ordinary, initialKeys)
       for (const [name, keys] of Object.entries(ATTACKS)) {
-        const times = await timesOf(keys, seen)
+        const times = await timesOf(keys, initialKeys)
         if (round < 0) continue
-        const ratios = Object.fromEntries(Object.entries(times).map(([call, ms]) => [call, ms / standard[call]]))
+        const ratios = Object.fromEntries(Object.entries(times).map(([call, ms]) => [call, ms / baseline[call]]))
         rows.set(`${name} | ${state}`, [...(rows.get(`${name} | ${state}`) ?? []), ratios])
       }
     }

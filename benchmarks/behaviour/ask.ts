@@ -2,11 +2,11 @@
 import { execFile } from 'node:child_process'
 
 /** How long a process may take. */
-const LIMIT_MS = 60_000
+const TIMEOUT_MS = 60_000
 /** How long a process has to exit on its own after printing its result. */
-const END_MS = 10_000
+const EXIT_TIMEOUT_MS = 10_000
 /** An exit that takes less than this many seconds counts as immediate. */
-const LATE_S = 2
+const LATE_EXIT_SECONDS = 2
 
 export const NO_CALL = '–'
 
@@ -23,17 +23,17 @@ export function ask(worker: string, { library, probes, exits }: Question): Promi
   return new Promise((resolve) => {
     let answered = 0
     let ended = true
-    let clock: NodeJS.Timeout | undefined
-    const options = { timeout: LIMIT_MS, killSignal: 'SIGKILL' } as const
+    let exitTimer: NodeJS.Timeout | undefined
+    const options = { timeout: TIMEOUT_MS, killSignal: 'SIGKILL' } as const
     const command = ['--no-warnings', worker, library, probes.join(',')]
     const child = execFile(process.execPath, command, options, (error, stdout) => {
-      clearTimeout(clock)
+      clearTimeout(exitTimer)
       const seconds = exits ? Math.round((performance.now() - answered) / 1000) : 0
       const cells = stdout
         .split('\n')
         .filter(Boolean)
         .map((line) => (JSON.parse(line) as { cell: string | null }).cell)
-      const ending = (cell: string) => (seconds < LATE_S ? cell : `${cell} after ${seconds} s`)
+      const ending = (cell: string) => (seconds < LATE_EXIT_SECONDS ? cell : `${cell} after ${seconds} s`)
       const none = error?.killed ? 'no answer in time' : 'process dies'
       resolve(
         probes.map((_, at) => {
@@ -47,16 +47,16 @@ export function ask(worker: string, { library, probes, exits }: Question): Promi
     if (!exits) return
     child.stdout!.once('data', () => {
       answered = performance.now()
-      clock = setTimeout(() => {
+      exitTimer = setTimeout(() => {
         ended = false
         child.kill('SIGKILL')
-      }, END_MS)
+      }, EXIT_TIMEOUT_MS)
     })
   })
 }
 
 /** Runs the probe processes with limited concurrency, and returns the results in the order of `questions`. */
-export async function askAll(worker: string, questions: readonly Question[], atOnce: number): Promise<string[][]> {
+export async function askAll(worker: string, questions: readonly Question[], concurrency: number): Promise<string[][]> {
   const cells: string[][] = []
   let next = 0
   const asker = async () => {
@@ -65,6 +65,6 @@ export async function askAll(worker: string, questions: readonly Question[], atO
       cells[at] = await ask(worker, questions[at]!)
     }
   }
-  await Promise.all(Array.from({ length: atOnce }, asker))
+  await Promise.all(Array.from({ length: concurrency }, asker))
   return cells
 }

@@ -18,10 +18,10 @@ const START = Date.UTC(2026, 0, 1)
 /** Replaces `Date`, `performance.now` and the timers for the rest of the process. */
 export function fakeTime(): FakeTime {
   const manual = new ManualClock(1000)
-  let finest = 0
+  let minDelay = 0
   const clock: Required<Clock> = {
     now: () => manual.now(),
-    setTimer: (fire, delay) => manual.setTimer(fire, Math.max(delay, finest)),
+    setTimer: (fire, delay) => manual.setTimer(fire, Math.max(delay, minDelay)),
   }
   const wallClock = () => START + clock.now()
   const realImmediate = setImmediate
@@ -77,9 +77,9 @@ export function fakeTime(): FakeTime {
     async advance(ms) {
       await settle()
       // Firing a one-second timer for days would take too long, so timers set during this jump get a minimum delay.
-      finest = ms / 10_000
+      minDelay = ms / 10_000
       manual.advance(ms)
-      finest = 0
+      minDelay = 0
       await settle()
     },
   }

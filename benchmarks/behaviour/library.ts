@@ -7,7 +7,7 @@ import type { FakeTime } from './fake-time.js'
 type Awaitable<T> = T | Promise<T>
 
 /** The options that a probe may set. All others are the library's defaults. */
-export interface Wishes {
+export interface OpenOptions {
   /** Maximum number of entries. */
   readonly max?: number
   /** The default TTL, in the library's own unit. */
@@ -47,7 +47,7 @@ export interface Library {
   readonly note?: string
   /** Whether it reports evicted and expired entries. */
   readonly removals?: true
-  open?(wishes: Wishes, time: FakeTime | undefined): Awaitable<Subject>
+  open?(options: OpenOptions, time: FakeTime | undefined): Awaitable<Subject>
   /** Memoizes a function by its arguments. */
   memoize?(fn: Memoized): Awaitable<Memoized>
   /** Memoizes two functions in the same cache, if the library allows that. */

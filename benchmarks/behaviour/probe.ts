@@ -44,7 +44,7 @@ export async function put(subject: Subject, key: string, value: unknown, ttl?: n
 class Absent extends Error {}
 
 /** Returns the cached value, or `undefined` on a miss. */
-export async function held(subject: Subject, key: string): Promise<unknown> {
+export async function cachedValue(subject: Subject, key: string): Promise<unknown> {
   if (subject.get) return (await subject.get(key)) ?? undefined
   try {
     return await subject.getOrSet!(key, () => {

@@ -14,7 +14,7 @@ const probes = ids!.split(',').map((id) => PROBES.find((one) => one.id === id)!)
 let unhandled = 0
 process.on('unhandledRejection', () => unhandled++)
 process.on('uncaughtException', () => unhandled++)
-const later = setTimeout
+const realSetTimeout = setTimeout
 // Install the fake clock before importing the library, which may keep references to the global timers.
 const time = probes[0]!.fakeTime ? fakeTime() : undefined
 
@@ -28,7 +28,7 @@ async function cellOf(probe: Probe): Promise<string | null> {
   }
   if (probe.exits) return cell
   // Unhandled rejections show up a little later.
-  await new Promise((resolve) => later(resolve, 10))
+  await new Promise((resolve) => realSetTimeout(resolve, 10))
   if (unhandled > 0) cell = `${cell === null ? '' : `${cell}; `}${unhandled} uncaught`
   unhandled = 0
   return cell

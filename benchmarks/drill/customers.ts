@@ -4,14 +4,14 @@ import type { Price, Visit } from './tally.js'
 
 export type Route = readonly [method: 'GET' | 'POST', path: string]
 
-interface Answer {
+interface ShopResponse {
   readonly status: number
   readonly body: string
   readonly cookie: string | undefined
 }
 
 /** A request that takes longer has failed. */
-const PATIENCE_MS = 10_000
+const TIMEOUT_MS = 10_000
 const CAUSE_LENGTH = 80
 
 export class Customers {
@@ -69,27 +69,28 @@ export class Customers {
   }
 
   async #pricesFrom(customer: number, route: Route): Promise<Price[]> {
-    let answer = await this.#send(customer, route)
-    if (answer.status === 401) {
+    let response = await this.#send(customer, route)
+    if (response.status === 401) {
       this.#loggedOut.add(customer)
-      answer = await this.#send(customer, ['POST', '/login'])
-      if (answer.status === 200) answer = await this.#send(customer, route)
+      response = await this.#send(customer, ['POST', '/login'])
+      if (response.status === 200) response = await this.#send(customer, route)
     }
-    if (answer.status !== 200) throw new Error(answer.body)
-    return JSON.parse(answer.body).products
+    if (response.status !== 200) throw new Error(response.body)
+    return JSON.parse(response.body).products
   }
 
-  async #send(customer: number, [method, path]: Route): Promise<Answer> {
+  async #send(customer: number, [method, path]: Route): Promise<ShopResponse> {
     const headers = { 'x-customer': `customer ${customer}`, cookie: this.#cookies[customer] ?? '' }
-    const answer = await exchange({ host: '127.0.0.1', port: this.#port, agent: this.#agent, method, path, headers })
+    const response = await exchange({ host: '127.0.0.1', port: this.#port, agent: this.#agent, method, path, headers })
     // Only a login creates a session. A cookie in any other response may have been replaced by a later login.
-    if (path === '/login' && answer.status === 200) this.#cookies[customer] = answer.cookie ?? this.#cookies[customer]
-    return answer
+    if (path === '/login' && response.status === 200)
+      this.#cookies[customer] = response.cookie ?? this.#cookies[customer]
+    return response
   }
 }
 
 /** Plain `node:http` takes a fraction of the CPU time of `fetch`, and the shops need the cores. */
-function exchange(options: RequestOptions): Promise<Answer> {
+function exchange(options: RequestOptions): Promise<ShopResponse> {
   return new Promise((resolve, reject) => {
     const sent = request(options, (response) => {
       const cookie = response.headers['set-cookie']?.[0].split(';')[0]
@@ -99,7 +100,7 @@ function exchange(options: RequestOptions): Promise<Answer> {
       })
       response.on('end', () => resolve({ status: response.statusCode!, body, cookie })).on('error', reject)
     })
-    const timer = setTimeout(() => sent.destroy(new Error('no answer in time')), PATIENCE_MS)
+    const timer = setTimeout(() => sent.destroy(new Error('no answer in time')), TIMEOUT_MS)
     sent.on('error', reject).on('close', () => clearTimeout(timer))
     sent.end()
   })

@@ -17,25 +17,25 @@ export interface Sending {
 export async function sendRequests(plan: readonly PlannedRequest[], sending: Sending): Promise<void> {
   const { origin, earliestEnd, customers, tally } = sending
   /** The requests in flight, oldest first. */
-  const unanswered = new Map<PlannedRequest, Promise<void>>()
+  const inFlight = new Map<PlannedRequest, Promise<void>>()
 
   async function send(request: PlannedRequest): Promise<void> {
     const visit = await customers.visit(request.customer, request.route, origin + request.due)
-    unanswered.delete(request)
+    inFlight.delete(request)
     tally.addVisit(visit)
     if (request.changesPrice) for (const price of visit.prices) tally.addChange(price, visit.ended)
   }
 
   function hasRecovered(now: number): boolean {
-    const [oldest] = unanswered.keys()
-    return tally.isCalmAt(now) && (oldest === undefined || now - (origin + oldest.due) <= SLOW_MS)
+    const [oldest] = inFlight.keys()
+    return tally.isRecoveredAt(now) && (oldest === undefined || now - (origin + oldest.due) <= SLOW_MS)
   }
 
   for (const request of plan) {
     const due = origin + request.due
     if (due > performance.now()) await sleep(due - performance.now())
     if (due > earliestEnd && hasRecovered(due)) break
-    unanswered.set(request, send(request))
+    inFlight.set(request, send(request))
   }
-  await Promise.all(unanswered.values())
+  await Promise.all(inFlight.values())
 }

@@ -75,7 +75,7 @@ export function createShop(cache: Contender, database: Database): Express {
     response.json({ products: [changed] })
   })
 
-  app.use(answerWithError)
+  app.use(respondWithError)
   return app
 }
 
@@ -85,6 +85,6 @@ function save(current: session.Session): Promise<unknown> {
 }
 
 /** A failure to renew a session arrives after the response has started, so it doesn't fail the request. */
-const answerWithError: ErrorRequestHandler = (error, _request, response, _next) => {
+const respondWithError: ErrorRequestHandler = (error, _request, response, _next) => {
   if (!response.headersSent) response.status(500).send(`${error.name}: ${error.message}`)
 }

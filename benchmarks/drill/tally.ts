@@ -29,14 +29,14 @@ export interface Counts {
 
 export const SLOW_MS = 1000
 /** A shop has recovered once no request has failed, been slow, or been stale for this long. */
-export const CALM_MS = 3000
+export const RECOVERED_AFTER_MS = 3000
 
 export class Tally {
   readonly #graceMs: number
   readonly #changes = new Map<number, { price: number; at: number }[]>()
   readonly #failures: Record<string, number> = {}
   readonly #counts = { requests: 0, failed: 0, slow: 0, stale: 0 }
-  #lastHarm = Number.NEGATIVE_INFINITY
+  #lastBadRequestAt = Number.NEGATIVE_INFINITY
 
   /** @param graceMs - how long the previous price is still acceptable after a change */
   constructor(graceMs: number) {
@@ -53,7 +53,7 @@ export class Tally {
       this.#counts.failed++
       this.#failures[failure] = (this.#failures[failure] ?? 0) + 1
     }
-    if (isSlow || isStale || failure !== undefined) this.#lastHarm = Math.max(this.#lastHarm, began)
+    if (isSlow || isStale || failure !== undefined) this.#lastBadRequestAt = Math.max(this.#lastBadRequestAt, began)
   }
 
   /** @param at - when the writer received confirmation of the commit */
@@ -61,14 +61,14 @@ export class Tally {
     this.#changes.set(id, [...(this.#changes.get(id) ?? []), { price, at }])
   }
 
-  isCalmAt(time: number): boolean {
-    return this.#lastHarm <= time - CALM_MS
+  isRecoveredAt(time: number): boolean {
+    return this.#lastBadRequestAt <= time - RECOVERED_AFTER_MS
   }
 
   /** @param deadline - the time by which the shop must have recovered */
-  count(troubleEnded: number, deadline: number): Counts {
-    const secondsToRecover = Math.max(0, this.#lastHarm - troubleEnded) / 1000
-    return { ...this.#counts, failures: this.#failures, ...(this.isCalmAt(deadline) && { secondsToRecover }) }
+  count(incidentEnded: number, deadline: number): Counts {
+    const secondsToRecover = Math.max(0, this.#lastBadRequestAt - incidentEnded) / 1000
+    return { ...this.#counts, failures: this.#failures, ...(this.isRecoveredAt(deadline) && { secondsToRecover }) }
   }
 
   #isStale({ id, price }: Price, began: number): boolean {

@@ -32,8 +32,8 @@ export function planRequests(size: Size, { seconds, traffic = 1, burst = 1 }: Dr
   const times: number[] = []
   for (let due = -LEAD_MS; due < 1000 * (seconds + size.maxSecondsAfter); ) {
     times.push(due)
-    const isInTrouble = due >= 0 && due < 1000 * seconds
-    const meanGap = 1000 / (size.requestsPerSecond * traffic * (isInTrouble ? burst : 1))
+    const isDuringIncident = due >= 0 && due < 1000 * seconds
+    const meanGap = 1000 / (size.requestsPerSecond * traffic * (isDuringIncident ? burst : 1))
     // Independent arrivals form a Poisson process, so the gaps between them are exponentially distributed.
     due -= meanGap * Math.log(1 - random() / 2 ** 32)
   }

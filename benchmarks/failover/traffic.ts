@@ -6,7 +6,7 @@ import { type RecordedClient, recordGetOrSet, type SeededRandom } from '../fault
 export const KEYS = Array.from({ length: 2000 }, (_, index) => `user:${index}`)
 
 const TAG_COUNT = 200
-const VERBS = { get: 70, getOrSet: 15, set: 10, delete: 4.5, deleteByTag: 0.5 }
+const OPERATION_WEIGHTS = { get: 70, getOrSet: 15, set: 10, delete: 4.5, deleteByTag: 0.5 }
 const LOAD_MS = 5
 const TICK_MS = 5
 /** Calls that are more overdue than this are skipped. Catching up would delay replies and increase the backlog. */
@@ -25,7 +25,7 @@ export function applicationCalls(clients: readonly RecordedClient[], random: See
     const client = random.pick(clients)
     const key = random.pick(KEYS)
     const value = `value ${values++}`
-    switch (random.weighted(VERBS)) {
+    switch (random.weighted(OPERATION_WEIGHTS)) {
       case 'get':
         return client.get(key)
       case 'getOrSet':

@@ -1,38 +1,38 @@
 /** Generates one round's failure schedule from a seed, within the limits of the round's attack type. */
 
+import type { Fault, TimedFault } from './fault.js'
 import type { SeededRandom } from './history.js'
 import type { Engine } from './member.js'
 import type { Attack } from './profile.js'
-import type { TimedTrouble, Trouble } from './trouble.js'
 
-export interface Battlefield {
+export interface RoundSetup {
   readonly nodes: number
   readonly engine: Engine
   /** How long the traffic runs, in ms. */
   readonly span: number
 }
 
-export function drawTroubles(random: SeededRandom, attack: Attack, field: Battlefield): TimedTrouble[] {
-  const troubles: TimedTrouble[] = []
-  const { nodes, span } = field
-  const loser = random.integer(nodes)
+export function drawFaults(random: SeededRandom, attack: Attack, setup: RoundSetup): TimedFault[] {
+  const faults: TimedFault[] = []
+  const { nodes, span } = setup
+  const lossNode = random.integer(nodes)
   if (attack === 'storm' || attack === 'storm-and-loss') {
     for (let left = 3 + random.integer(4); left > 0; left--) {
-      const trouble = drawTrouble(random, field)
+      const fault = drawFault(random, setup)
       // Process faults can't overlap on one server, and the server that restarts empty gets no other process faults.
       const node = random.integer(nodes)
-      if (attack === 'storm-and-loss' && isOfProcess(trouble) && node === loser) continue
-      const share = isOfProcess(trouble) || random.chance(0.5) ? 1 : random.between(0.3, 0.7)
+      if (attack === 'storm-and-loss' && isProcessFault(fault) && node === lossNode) continue
+      const share = isProcessFault(fault) || random.chance(0.5) ? 1 : random.between(0.3, 0.7)
       const [from, until] = drawTime(random, span)
-      const overlaps = troubles.some(
+      const overlaps = faults.some(
         (other) =>
-          isOfProcess(trouble) &&
-          isOfProcess(other.trouble) &&
+          isProcessFault(fault) &&
+          isProcessFault(other.fault) &&
           other.node === node &&
           other.from < until &&
           from < other.until,
       )
-      if (!overlaps) troubles.push({ trouble, node, share, from, until })
+      if (!overlaps) faults.push({ fault, node, share, from, until })
     }
   }
   if (attack === 'loss' || attack === 'storm-and-loss') {
@@ -40,18 +40,18 @@ export function drawTroubles(random: SeededRandom, attack: Attack, field: Battle
     for (let i = 0; i < times; i++) {
       const from = (span * (i + random.between(0.1, 0.4))) / times
       const until = from + (span / times) * random.between(0.05, 0.5)
-      troubles.push({ trouble: { what: 'loss' }, node: loser, share: 1, from, until })
+      faults.push({ fault: { what: 'loss' }, node: lossNode, share: 1, from, until })
     }
   }
   if (attack === 'corruption') {
-    const trouble: Trouble = { what: 'corruption', direction: drawDirection(random), chance: random.between(0.02, 0.3) }
-    troubles.push({ trouble, node: loser, share: 1, from: span * 0.1, until: span * 0.8 })
-    troubles.push({ trouble: { what: 'loss' }, node: loser, share: 1, from: span * 0.85, until: span * 0.9 })
+    const fault: Fault = { what: 'corruption', direction: drawDirection(random), chance: random.between(0.02, 0.3) }
+    faults.push({ fault, node: lossNode, share: 1, from: span * 0.1, until: span * 0.8 })
+    faults.push({ fault: { what: 'loss' }, node: lossNode, share: 1, from: span * 0.85, until: span * 0.9 })
   }
-  return troubles.sort((a, b) => a.from - b.from)
+  return faults.sort((a, b) => a.from - b.from)
 }
 
-function isOfProcess({ what }: Trouble): boolean {
+function isProcessFault({ what }: Fault): boolean {
   return what === 'pause' || what === 'crash' || what === 'loss'
 }
 
@@ -64,9 +64,9 @@ function drawDirection(random: SeededRandom): 'requests' | 'replies' | 'both' {
   return random.pick(['requests', 'replies', 'both'])
 }
 
-function drawTrouble(random: SeededRandom, { engine }: Battlefield): Trouble {
+function drawFault(random: SeededRandom, { engine }: RoundSetup): Fault {
   const direction = drawDirection(random)
-  const drawn: Trouble[] = [
+  const drawn: Fault[] = [
     { what: 'cut' },
     { what: 'silence', direction: random.pick(['requests', 'replies']) },
     { what: 'silence', direction: 'both' },

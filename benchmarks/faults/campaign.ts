@@ -1,10 +1,10 @@
 /** Runs fault injection rounds on one set of real servers, cycling through profiles and attacks until time runs out. */
 
+import type { TimedFault } from './fault.js'
 import { SeededRandom } from './history.js'
 import { type Engine, Member } from './member.js'
 import { PROFILES, type Profile } from './profile.js'
 import { type Round, runRound } from './round.js'
-import type { TimedTrouble } from './trouble.js'
 
 export interface CampaignOptions {
   readonly engine: Engine
@@ -16,20 +16,20 @@ export interface CampaignOptions {
   /** How long each round's traffic runs, in ms. @defaultValue 6000 */
   readonly span?: number | undefined
   /** A fixed fault schedule for every round. @defaultValue a new random schedule for each round */
-  readonly troubles?: readonly TimedTrouble[] | undefined
+  readonly faults?: readonly TimedFault[] | undefined
   readonly onRound?: ((round: Round) => void) | undefined
 }
 
 /** The time limit for repairing all replicas, in ms. A client can take 10 s to probe a server before repair starts. */
-const HEALING = 40_000
+const REPAIR_TIMEOUT_MS = 40_000
 
 /** Starts rounds until the time is up, and lets the last one finish. */
 export async function runCampaign(options: CampaignOptions): Promise<Round[]> {
-  const { engine, nodes, seconds, seed, profiles = PROFILES, span = 6000, troubles, onRound } = options
+  const { engine, nodes, seconds, seed, profiles = PROFILES, span = 6000, faults, onRound } = options
   const end = performance.now() + seconds * 1000
   const random = new SeededRandom(seed)
-  const ofProxies = random.fork()
-  const members = await Promise.all(Array.from({ length: nodes }, () => Member.start(engine, () => ofProxies.next())))
+  const proxyRandom = random.fork()
+  const members = await Promise.all(Array.from({ length: nodes }, () => Member.start(engine, () => proxyRandom.next())))
   const rounds: Round[] = []
   try {
     for (let number = 1; performance.now() < end; number++) {
@@ -43,8 +43,8 @@ export async function runCampaign(options: CampaignOptions): Promise<Round[]> {
         members: used,
         random: random.fork(),
         span,
-        healing: HEALING,
-        troubles,
+        repairTimeout: REPAIR_TIMEOUT_MS,
+        faults,
       })
       rounds.push(round)
       onRound?.(round)

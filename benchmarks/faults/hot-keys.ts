@@ -5,8 +5,8 @@
  */
 import type { Call, Witness } from './history.js'
 
-const MOST_CALLS = 250
-const MOST_UNKNOWN = 3
+const MAX_CALLS = 250
+const MAX_UNKNOWN = 3
 
 interface Slot {
   readonly name: (generation: number) => readonly string[]
@@ -50,13 +50,13 @@ export class HotKeys implements Witness {
   began(call: Call): void {
     const slot = this.slotOf.get(call.key ?? '')
     if (slot === undefined || !this.isCurrent(slot, call.key!)) return
-    if (++slot.calls >= MOST_CALLS) this.renew(slot)
+    if (++slot.calls >= MAX_CALLS) this.renew(slot)
   }
 
   ended(call: Call): void {
     const slot = this.slotOf.get(call.key ?? '')
     if (call.error === undefined || call.isVoid || slot === undefined || !this.isCurrent(slot, call.key!)) return
-    if (++slot.unknown >= MOST_UNKNOWN) this.renew(slot)
+    if (++slot.unknown >= MAX_UNKNOWN) this.renew(slot)
   }
 
   private isCurrent({ name, generation }: Slot, key: string): boolean {

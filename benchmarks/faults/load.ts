@@ -4,7 +4,7 @@ import type { HotKeys } from './hot-keys.js'
 
 const TAGS = ['red', 'blue']
 /** Each operation's weight, roughly in percent. Bulk invalidations are rare because they affect many keys. */
-const VERBS = {
+const OPERATION_WEIGHTS = {
   ...{ get: 42, getMany: 4, set: 26, add: 2, delete: 8, getOrSet: 8, commit: 4, touch: 4 },
   ...{ deleteByTag: 1, expireByTag: 0.3, deleteByPrefix: 0.2, clear: 0.2 },
 }
@@ -37,7 +37,7 @@ function makeCall({ client, keys, random, unique }: Worker): Promise<unknown> {
   const key = random.pick(keys.current)
   const value = `${unique()}${'.'.repeat(random.pick(PADDINGS))}`
   const tags = TAGS.filter(() => random.chance(0.25))
-  switch (random.weighted(VERBS)) {
+  switch (random.weighted(OPERATION_WEIGHTS)) {
     case 'get':
       return client.get(key)
     case 'getMany':

@@ -13,7 +13,7 @@ import { FaultProxy, findRedisServer, freePort } from '../test-support.js'
 export type Engine = 'redis' | 'node'
 
 const START_WITHIN_MS = 60_000
-const MOST_STARTS = 3
+const MAX_START_ATTEMPTS = 3
 
 export class Member {
   private server: ChildProcess | undefined
@@ -43,7 +43,7 @@ export class Member {
         return member
       } catch (error) {
         await member.stop()
-        if (attempt === MOST_STARTS) throw error
+        if (attempt === MAX_START_ATTEMPTS) throw error
       }
     }
   }
@@ -59,12 +59,12 @@ export class Member {
 
   /** Sends SIGKILL, after any pending restart or kill has finished. */
   kill(): Promise<void> {
-    return this.inTurn(() => this.end())
+    return this.enqueue(() => this.end())
   }
 
   /** Restarts the process. Redis keeps its data unless `isEmpty` is set, but a `CacheNode` always restarts empty. */
   restart({ isEmpty }: { isEmpty: boolean }): Promise<void> {
-    return this.inTurn(async () => {
+    return this.enqueue(async () => {
       await this.end()
       if (isEmpty) await rm(this.folder, { recursive: true, force: true })
       await this.run()
@@ -79,7 +79,7 @@ export class Member {
   }
 
   /** Serializes kills and restarts. On a busy machine, the next kill can be due while the process is still starting. */
-  private inTurn(work: () => Promise<void>): Promise<void> {
+  private enqueue(work: () => Promise<void>): Promise<void> {
     const done = this.last.then(work)
     this.last = done.catch(() => undefined)
     return done
@@ -89,19 +89,19 @@ export class Member {
     const { server } = this
     this.server = undefined
     if (server === undefined || hasEnded(server)) return
-    const gone = once(server, 'exit')
+    const exited = once(server, 'exit')
     server.kill('SIGKILL')
-    await gone
+    await exited
   }
 
   private async run(): Promise<void> {
     await mkdir(this.folder, { recursive: true })
-    const [command, ...words] = this.engine === 'redis' ? this.redisCommand() : this.nodeCommand()
-    const server = spawn(command!, words, { stdio: 'ignore' })
+    const [command, ...args] = this.engine === 'redis' ? this.redisCommand() : this.nodeCommand()
+    const server = spawn(command!, args, { stdio: 'ignore' })
     server.once('error', () => undefined)
     this.server = server
     const deadline = performance.now() + START_WITHIN_MS
-    while ((await whoAnswers(this.port)) !== server.pid) {
+    while ((await pidOnPort(this.port)) !== server.pid) {
       if (hasEnded(server) || performance.now() > deadline) {
         throw new Error(`${command} did not come up on port ${this.port}`)
       }
@@ -113,14 +113,14 @@ export class Member {
    */
   private redisCommand(): string[] {
     const path = findRedisServer() ?? 'redis-server'
-    const kept = ['--save', '', '--appendonly', 'yes', '--appendfsync', 'no', '--dir', this.folder]
-    return [path, '--bind', '127.0.0.1', '--port', String(this.port), '--loglevel', 'warning', ...kept]
+    const persistence = ['--save', '', '--appendonly', 'yes', '--appendfsync', 'no', '--dir', this.folder]
+    return [path, '--bind', '127.0.0.1', '--port', String(this.port), '--loglevel', 'warning', ...persistence]
   }
 
   private nodeCommand(): string[] {
     const home = dirname(createRequire(import.meta.url).resolve('@mtaio/distributed/package.json'))
-    const words = ['node', '--host', '127.0.0.1', '--port', String(this.port)]
-    return [process.execPath, join(home, 'bin', 'mtaio.mjs'), ...words]
+    const args = ['node', '--host', '127.0.0.1', '--port', String(this.port)]
+    return [process.execPath, join(home, 'bin', 'mtaio.mjs'), ...args]
   }
 }
 
@@ -130,15 +130,15 @@ function hasEnded({ pid, exitCode, signalCode }: ChildProcess): boolean {
 }
 
 /** Returns the PID of the server on a port, or `NaN` after a short delay, so that callers can poll in a loop. */
-function whoAnswers(port: number): Promise<number | undefined> {
+function pidOnPort(port: number): Promise<number | undefined> {
   return new Promise((resolve) => {
     const socket = connect(port, '127.0.0.1')
-    let said = ''
-    const pid = () => /process_id:(\d+)\r\n/.exec(said)?.[1]
+    let received = ''
+    const pid = () => /process_id:(\d+)\r\n/.exec(received)?.[1]
     socket.setTimeout(500, () => socket.destroy())
     socket.on('connect', () => socket.write('INFO server\r\n'))
     socket.on('data', (reply) => {
-      said += reply.toString('latin1')
+      received += reply.toString('latin1')
       if (pid() !== undefined) socket.destroy()
     })
     socket.on('error', () => socket.destroy())

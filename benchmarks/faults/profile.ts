@@ -19,14 +19,14 @@ export type Attack = (typeof ATTACKS)[number]
  * The consistency guarantee, as in the simulator. With `'regular'`, a read sees the latest acknowledged write or a
  * newer one. With `'converging'`, clients agree once all faults have ended, and only read values that were written.
  */
-export type Promised = 'regular' | 'converging'
+export type Guarantee = 'regular' | 'converging'
 
 export interface Profile {
   readonly name: string
   readonly settings: Omit<DistributedCacheOptions, 'nodes'>
   /** Whether clients use only the first server. */
   readonly isOneServer?: boolean
-  readonly promise: Promised
+  readonly guarantee: Guarantee
   /** The attacks to cycle through. List one several times to run it more often. */
   readonly attacks: readonly Attack[]
 }
@@ -41,23 +41,23 @@ export const PROFILES: readonly Profile[] = [
   {
     name: 'majority',
     settings: MAJORITY,
-    promise: 'regular',
+    guarantee: 'regular',
     attacks: ['storm', 'storm', 'storm', 'loss', 'loss', 'corruption'],
   },
   {
     name: 'defaults',
     settings: COMMON,
-    promise: 'converging',
+    guarantee: 'converging',
     attacks: ['storm', 'loss', 'storm-and-loss', 'corruption'],
   },
-  { name: 'one-server', settings: COMMON, isOneServer: true, promise: 'regular', attacks: ['storm'] },
-  { name: 'near-cache', settings: { ...MAJORITY, nearCache: true }, promise: 'regular', attacks: ['storm', 'loss'] },
+  { name: 'one-server', settings: COMMON, isOneServer: true, guarantee: 'regular', attacks: ['storm'] },
+  { name: 'near-cache', settings: { ...MAJORITY, nearCache: true }, guarantee: 'regular', attacks: ['storm', 'loss'] },
 ]
 
 /** Settings without a majority: the checkers must find violations. */
 export const WEAK: Profile = {
   name: 'one writes, one reads',
   settings: { ...COMMON, replicationFactor: 3, readQuorum: 1, writeQuorum: 1 },
-  promise: 'regular',
+  guarantee: 'regular',
   attacks: ['storm'],
 }

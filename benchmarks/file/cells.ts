@@ -40,13 +40,13 @@ export class Workload {
   ) {}
 
   async fill(entries: number): Promise<void> {
-    while (this.#written < entries) await this.#addAtOnce(Math.min(CONCURRENT, entries - this.#written))
+    while (this.#written < entries) await this.#addConcurrently(Math.min(CONCURRENT, entries - this.#written))
     this.#filled = entries
   }
 
   /** Runs the operation once, and returns the number of cache calls that it made. */
   async step(cell: CellName): Promise<number> {
-    if (cell === '64 sets at once') return this.#addAtOnce(CONCURRENT)
+    if (cell === '64 sets at once') return this.#addConcurrently(CONCURRENT)
     const id = cell === 'set, new key' ? this.#written++ : this.#random() % this.#filled
     if (cell !== 'get') await this.#set(id)
     else if (((await this.cache.get(KEYS[this.order](id))) as { id: number }).id !== id)
@@ -61,7 +61,7 @@ export class Workload {
     }
   }
 
-  async #addAtOnce(count: number): Promise<number> {
+  async #addConcurrently(count: number): Promise<number> {
     await Promise.all(Array.from({ length: count }, () => this.#set(this.#written++)))
     return count
   }

@@ -27,7 +27,7 @@ interface Timing {
  */
 export async function nsOf(pass: Pass, timing: Timing): Promise<number> {
   const { entries, ms, warmUpCalls = 0, clock = () => performance.now() } = timing
-  const round = requestsFor(entries)
+  const sequenceLength = requestsFor(entries)
   let at = 0
   const times: number[] = []
   const run = async (duration: number) => {
@@ -37,7 +37,7 @@ export async function nsOf(pass: Pass, timing: Timing): Promise<number> {
       for (let each = 0; each < 2; each++) {
         const pending = pass(at)
         if (pending) await pending
-        at = (at + CALLS) % round
+        at = (at + CALLS) % sequenceLength
       }
       times.push(((clock() - start) * 1e6) / (2 * CALLS))
     }

@@ -26,7 +26,7 @@ async function numbersOf(job: Job): Promise<Record<string, number>> {
   if (job.kind === 'first') return { [FIRST_MISSES]: await nsOfFirstMisses({ ...job, library }) }
   const warmUpCalls = job.kind === 'async' ? ASYNC_WARM_UP_CALLS : 0
   const cells = job.kind === 'sync' ? SYNC_CELLS : ASYNC_CELLS
-  if (library.sync) season(library.sync(1000, job.ttlSeconds))
+  if (library.sync) exerciseAllPaths(library.sync(1000, job.ttlSeconds))
   const times: Record<string, number> = {}
   // The order is the same for all contenders of a round.
   for (const name of shuffled(Object.keys(cells), seededRandom(job.seed))) {
@@ -52,7 +52,7 @@ async function nsOfFirstMisses(setting: Setting): Promise<number> {
  * Runs a realistic mix of key formats, hits, misses, evictions, and deletes. Otherwise, V8 would specialize the cache's
  * code for one operation, and make it faster than in any real application.
  */
-function season(cache: SyncCache & { delete?(key: string): unknown }): void {
+function exerciseAllPaths(cache: SyncCache & { delete?(key: string): unknown }): void {
   for (const form of KEY_FORMS) {
     for (let number = 0; number < 20_000; number++) {
       const key = buildKey[form](number % 3000)

@@ -55,8 +55,8 @@ export function speedRatios(
 ): Spread | undefined {
   const ratios: number[] = []
   for (const [round, time] of contender) {
-    const standard = reference.get(round)
-    if (standard !== undefined) ratios.push(standard / time)
+    const referenceTime = reference.get(round)
+    if (referenceTime !== undefined) ratios.push(referenceTime / time)
   }
   return spreadOf(ratios)
 }

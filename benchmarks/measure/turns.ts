@@ -3,7 +3,7 @@ import { fork } from 'node:child_process'
 import { once } from 'node:events'
 import { fileURLToPath } from 'node:url'
 
-const PATIENCE_MS = 10 * 60_000
+const TIMEOUT_MS = 10 * 60_000
 
 /**
  * Starts a process for each job and lets them run one at a time. Returns the result that each passes to `finish`. If a
@@ -21,7 +21,7 @@ export async function measureByTurns<R>(
     const child = fork(fileURLToPath(script), [JSON.stringify(job)], {
       execPath,
       execArgv: ['--expose-gc'],
-      timeout: PATIENCE_MS,
+      timeout: TIMEOUT_MS,
       // Keep the parent's Node.js options from affecting the measurement.
       env: { ...process.env, NODE_OPTIONS: '', NODE_ENV: 'production' },
     })

@@ -17,8 +17,8 @@ interface SourceFile {
   readonly bytes: Buffer
 }
 
-const LARGEST = 60_000
-const MOST_TEXTS = 2000
+const MAX_FILE_BYTES = 60_000
+const MAX_TEXTS = 2000
 
 /** @param root - the repository's root directory, with its dependencies installed */
 export function kindsFrom(root: string): Kind[] {
@@ -26,7 +26,7 @@ export function kindsFrom(root: string): Kind[] {
   const manifests = files.filter(({ path }) => path.endsWith('/package.json')).map(({ bytes }) => bytes)
   const texts = everyNth(
     files.filter(({ path }) => path.endsWith('.d.ts') || path.endsWith('.js')),
-    MOST_TEXTS,
+    MAX_TEXTS,
   ).map(({ bytes }) => bytes)
   const locked = lockedPackages(readFileSync(join(root, 'pnpm-lock.yaml'), 'utf8'))
   const records = files.map(({ path, bytes }, id) => recordOf(id, path, bytes))
@@ -40,10 +40,10 @@ export function kindsFrom(root: string): Kind[] {
   return [
     { name: 'name@version, text', count: 20_000, make: (i) => textOf(at(locked, i).name, at(locked, i).version, i) },
     { name: 'package.json, text', count: 3000, make: (i) => at(manifests, i).toString() },
-    { name: '.js and .d.ts, text', count: MOST_TEXTS, make: (i) => at(texts, i).toString() },
+    { name: '.js and .d.ts, text', count: MAX_TEXTS, make: (i) => at(texts, i).toString() },
     {
       name: '.js and .d.ts, Buffer',
-      count: MOST_TEXTS,
+      count: MAX_TEXTS,
       make: (i) => Buffer.from(Uint8Array.from(at(texts, i)).buffer),
     },
     { name: 'SHA-512, Uint8Array of 64', count: 20_000, make: (i) => new Uint8Array(64).fill(i) },
@@ -102,7 +102,7 @@ function recordOf(id: number, path: string, bytes: Buffer) {
     size: bytes.length,
     changed,
     isText: true,
-    share: bytes.length / LARGEST,
+    share: bytes.length / MAX_FILE_BYTES,
     head: text.slice(0, 80),
   }
 }
@@ -112,7 +112,7 @@ function filesBelow(folder: string): SourceFile[] {
     .filter((path) => /\/package\.json$|\.d\.ts$|\.js$/.test(path))
     .sort()
     .map((path) => join(folder, path))
-    .filter((path) => statSync(path).isFile() && statSync(path).size < LARGEST)
+    .filter((path) => statSync(path).isFile() && statSync(path).size < MAX_FILE_BYTES)
     .map((path) => ({ path: path.slice(folder.length), bytes: readFileSync(path) }))
     .filter(({ path, bytes }) => !path.endsWith('/package.json') || isJson(bytes))
 }
@@ -185,7 +185,7 @@ function chunks<T>(list: readonly T[], length: number): T[][] {
   return Array.from({ length: Math.floor(list.length / length) }, (_, at) => list.slice(at * length, (at + 1) * length))
 }
 
-function everyNth<T>(list: readonly T[], most: number): T[] {
-  const step = Math.max(1, Math.ceil(list.length / most))
+function everyNth<T>(list: readonly T[], maxLength: number): T[] {
+  const step = Math.max(1, Math.ceil(list.length / maxLength))
   return list.filter((_, index) => index % step === 0)
 }

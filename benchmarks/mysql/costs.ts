@@ -12,10 +12,10 @@ import { countOf, type Database, follow, increment, ROWS, type Table } from './d
 import {
   COMMITS_PER_SECOND,
   type CpuRound,
+  type FollowerImpact,
   HEAP_MEGABYTES,
   type Reads,
   type ServerResults,
-  type Strain,
 } from './results.js'
 import type { FollowerWorker } from './worker.js'
 
@@ -47,22 +47,22 @@ export async function measureReads({ url, pool }: Database, tagsBy: 'row' | 'tab
 /** Measures the baseline both before and after the run with a follower, so that drift in machine speed cancels out. */
 export async function measureCpuRound(database: Database, seconds: number): Promise<CpuRound> {
   const before = await cpuPerCommit(database, seconds / 2)
-  const { followed } = await besideFollower(database.url, async () => ({
+  const { followed } = await withFollower(database.url, async () => ({
     followed: await cpuPerCommit(database, seconds),
   }))
   const after = await cpuPerCommit(database, seconds / 2)
   return { plain: (before + after) / 2, followed }
 }
 
-export function measureLargeUpdate({ url, pool }: Database): Promise<Strain> {
-  return besideFollower(url, async () => {
+export function measureLargeUpdate({ url, pool }: Database): Promise<FollowerImpact> {
+  return withFollower(url, async () => {
     await pool.query('update large set count = count + 1')
     return {}
   })
 }
 
 export function measureOtherTables({ url, pool }: Database, seconds: number): Promise<ServerResults['otherTables']> {
-  return besideFollower(url, async () => {
+  return withFollower(url, async () => {
     const commits = await write(pool, 'unfollowed', seconds, COMMITS_PER_SECOND)
     // The follower must find this change behind all the others.
     await increment(pool, 'large', 0)
@@ -70,7 +70,7 @@ export function measureOtherTables({ url, pool }: Database, seconds: number): Pr
   })
 }
 
-async function besideFollower<R extends object>(url: string, work: () => Promise<R>): Promise<R & Strain> {
+async function withFollower<R extends object>(url: string, work: () => Promise<R>): Promise<R & FollowerImpact> {
   const flags = [`--max-old-space-size=${HEAP_MEGABYTES}`]
   const worker = await startWorker<FollowerWorker>(new URL('worker.js', import.meta.url), 'the follower', url, flags)
   try {

@@ -18,7 +18,7 @@ export interface Reads {
 }
 
 /** The effect of other clients' writes on the follower's process. Times are in ms. */
-export interface Strain {
+export interface FollowerImpact {
   readonly longestBlock: number
   readonly longestLag: number
   /** Resident bytes, which include the buffers outside the heap. */
@@ -32,8 +32,8 @@ export interface ServerResults {
   readonly cpu: readonly CpuRound[]
   readonly byRow: Reads
   readonly byTable: Reads
-  readonly largeUpdate: Strain
-  readonly otherTables: Strain & { readonly commitsPerSecond: number }
+  readonly largeUpdate: FollowerImpact
+  readonly otherTables: FollowerImpact & { readonly commitsPerSecond: number }
 }
 
 export interface MysqlResults {

@@ -5,11 +5,11 @@ import { TTLCache } from '@mtaio/core'
 import mysql from 'mysql2/promise'
 import { serve } from '../measure/worker-process.js'
 import { countOf, follow, type Table } from './database.js'
-import type { Strain } from './results.js'
+import type { FollowerImpact } from './results.js'
 
 export interface FollowerWorker {
   /** Catches up, and reports on the time since the start. */
-  finish(): Promise<Strain>
+  finish(): Promise<FollowerImpact>
 }
 
 /** The IDs of the rows to cache from each followed table. */

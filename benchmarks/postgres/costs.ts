@@ -76,7 +76,7 @@ export async function measureFollower(
   const db = await followPostgres(new TTLCache(), { tables, query: (text, values) => pool.query(text, values) })
   const [{ pid }] = (await pool.query('select pg_backend_pid() as pid')).rows
   const cpuSeconds = () => Number(readFileSync(`/proc/${pid}/schedstat`, 'utf8').split(' ')[0]) / 1e9
-  const shareDuring = async (work: (seconds: number) => Promise<unknown>): Promise<number> => {
+  const cpuFractionDuring = async (work: (seconds: number) => Promise<unknown>): Promise<number> => {
     // Warm up first, because PostgreSQL plans a function's queries during its first calls.
     await work(1)
     const [before, began] = [cpuSeconds(), performance.now()]
@@ -85,8 +85,10 @@ export async function measureFollower(
   }
   const script = `\\set table random(0, ${FOLLOWED_TABLES - 1})\n\\set id random(0, 99)
     update followed_:table set count = count + 1 where id = :id;`
-  const idle = await shareDuring((time) => sleep(time * 1000))
-  const busy = await shareDuring((time) => pgbench(server, ['-R', `${COMMITS_PER_SECOND}`, '-T', `${time}`], script))
+  const idle = await cpuFractionDuring((time) => sleep(time * 1000))
+  const busy = await cpuFractionDuring((time) =>
+    pgbench(server, ['-R', `${COMMITS_PER_SECOND}`, '-T', `${time}`], script),
+  )
   await db.close()
   await pool.end()
   return { idle, busy }

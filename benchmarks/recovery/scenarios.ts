@@ -16,7 +16,7 @@ export interface Scenario {
   readonly title: string
   readonly servers: number
   readonly isFlooded: boolean
-  harm(stage: Stage): Promise<void>
+  injectFailure(stage: Stage): Promise<void>
   recover(stage: Stage): void | Promise<void>
 }
 
@@ -29,7 +29,7 @@ export const SCENARIOS = {
     title: 'resync',
     servers: 2,
     isFlooded: false,
-    async harm({ servers, proxy, worker }) {
+    async injectFailure({ servers, proxy, worker }) {
       proxy.begin(CUT)
       await servers[0].kill()
       servers[0] = await startRedisServer({ port: servers[0].port })
@@ -41,7 +41,7 @@ export const SCENARIOS = {
     title: '`repair()`',
     servers: 2,
     isFlooded: false,
-    async harm({ servers, entries }) {
+    async injectFailure({ servers, entries }) {
       for (const ids of batchesOf(entries)) {
         const evicted = ids.filter((id) => id % 10 === 0)
         await command(servers[0], 'DEL', ...evicted.map((id) => `${ROOT}:${bystanderKey(id)}`))
@@ -61,7 +61,7 @@ function overflow(title: string, servers: number, timeout: number): Scenario {
     title,
     servers,
     isFlooded: true,
-    async harm({ proxy, worker }) {
+    async injectFailure({ proxy, worker }) {
       proxy.begin(CUT)
       await worker.call('flood', timeout)
     },

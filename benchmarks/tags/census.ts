@@ -16,7 +16,7 @@ export interface Census {
 }
 
 /** Measures one `SCAN` page on the server. A million separate commands would take longer than the benchmark. */
-const WEIGH_PAGE = `
+const MEASURE_PAGE = `
 local page = redis.call('SCAN', ARGV[1], 'MATCH', 'mtaio[^:]*', 'COUNT', 2000)
 local bytes, longest = 0, 0
 for _, key in ipairs(page[2]) do
@@ -30,7 +30,7 @@ export async function takeCensus(server: Server): Promise<Census> {
   const found = { bookkeepingKeys: 0, bookkeepingBytes: 0, longestTagTtlSeconds: 0 }
   let cursor = 0
   do {
-    const [next, count, bytes, longest] = (await command(server, 'EVAL', WEIGH_PAGE, 0, cursor)) as number[]
+    const [next, count, bytes, longest] = (await command(server, 'EVAL', MEASURE_PAGE, 0, cursor)) as number[]
     cursor = next
     found.bookkeepingKeys += count
     found.bookkeepingBytes += bytes

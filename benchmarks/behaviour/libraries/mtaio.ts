@@ -3,7 +3,7 @@ import { type Cache, TTLCache } from '@mtaio/core'
 import { withCache } from '@mtaio/decorators'
 import { CacheNode, DistributedCache } from '@mtaio/distributed'
 import type { FakeTime } from '../fake-time.js'
-import type { Library, Memoized, Subject, Wishes } from '../library.js'
+import type { Library, Memoized, OpenOptions, Subject } from '../library.js'
 
 const local: Library = {
   name: 'TTLCache',
@@ -11,7 +11,7 @@ const local: Library = {
   unit: 's',
   ttl: 'set',
   removals: true,
-  open: (wishes, time) => subjectOf(localCache(wishes, time)),
+  open: (options, time) => subjectOf(localCache(options, time)),
   listening(listener) {
     const cache = new TTLCache<unknown>()
     cache.on('set', listener)
@@ -26,7 +26,7 @@ const decorated: Library = {
   packages: ['@mtaio/decorators'],
   unit: 's',
   ttl: 'cache',
-  open: (wishes, time) => memoizedSubjectOf(localCache(wishes, time)),
+  open: (options, time) => memoizedSubjectOf(localCache(options, time)),
   memoize: (fn) => withCache(new TTLCache<unknown>(), { namespace: 'fn' })(async (...args) => fn(...args)) as Memoized,
   memoizeBoth(one, other) {
     const cache = new TTLCache<unknown>()
@@ -42,8 +42,8 @@ const distributed: Library = {
   unit: 's',
   ttl: 'set',
   note: 'over one embedded CacheNode; for outages, over Redis',
-  async open(wishes, time) {
-    const { cache, node } = await cluster(wishes, time)
+  async open(options, time) {
+    const { cache, node } = await cluster(options, time)
     return { ...subjectOf(cache), close: () => cache.stop().then(() => node.stop()) }
   },
   onRedis: (url) => subjectOf(new DistributedCache({ nodes: url.href })),
@@ -57,7 +57,7 @@ const distributed: Library = {
 
 export const libraries: Library[] = [local, decorated, distributed]
 
-function localCache({ max, ttl, onRemoved }: Wishes, time: FakeTime | undefined): TTLCache<unknown> {
+function localCache({ max, ttl, onRemoved }: OpenOptions, time: FakeTime | undefined): TTLCache<unknown> {
   return new TTLCache<unknown>({
     maxSize: max,
     defaultTtl: ttl,
@@ -66,7 +66,7 @@ function localCache({ max, ttl, onRemoved }: Wishes, time: FakeTime | undefined)
   })
 }
 
-async function cluster({ max, ttl }: Wishes, time?: FakeTime) {
+async function cluster({ max, ttl }: OpenOptions, time?: FakeTime) {
   const node = new CacheNode({ port: 0, maxSize: max })
   await node.start()
   const cache = new DistributedCache<unknown>({

@@ -1,9 +1,9 @@
 /** Probes whether each callback is called exactly once, and what happens if it throws. */
-import type { Library, Subject, Wishes } from '../library.js'
-import { held, inUnit, outcomeOf, type Probe, put, sleep, threw } from '../probe.js'
+import type { Library, OpenOptions, Subject } from '../library.js'
+import { cachedValue, inUnit, outcomeOf, type Probe, put, sleep, threw } from '../probe.js'
 
 /** Opens a cache with a capacity of two entries and a one-hour TTL. */
-const small = async (library: Library, onRemoved: NonNullable<Wishes['onRemoved']>): Promise<Subject> =>
+const small = async (library: Library, onRemoved: NonNullable<OpenOptions['onRemoved']>): Promise<Subject> =>
   library.open!({ max: 2, ...(library.ttl && { ttl: inUnit(library, 3_600_000) }), onRemoved }, undefined)
 
 /** Enough keys to make every library exceed its capacity. */
@@ -23,7 +23,7 @@ export const probes: Probe[] = [
       if (threw(full)) return 'nothing is evicted: set throws'
       await sleep(50)
       const gone: string[] = []
-      for (const key of KEYS) if ((await held(subject, key)) === undefined) gone.push(key)
+      for (const key of KEYS) if ((await cachedValue(subject, key)) === undefined) gone.push(key)
       const times = gone.map((key) => reported.filter(([name]) => name === key).length)
       const reasons = [...new Set(reported.map(([, reason]) => reason ?? 'no reason'))].join('/')
       const faults = [
@@ -59,8 +59,8 @@ export const probes: Probe[] = [
       const subject = await library.open!({ ttl, max: 100, onRemoved: (_key, reason) => reported.push(reason) }, time)
       await put(subject, 'k', 'v')
       await time.advance(10_002)
-      await held(subject, 'k')
-      await held(subject, 'k')
+      await cachedValue(subject, 'k')
+      await cachedValue(subject, 'k')
       // Wait long enough for periodic cleanup to run, if the library has it.
       await time.advance(600_000)
       if (reported.length === 0) return 'not called'
@@ -83,7 +83,7 @@ export const probes: Probe[] = [
         const before = calls
         if (!threw(await outcomeOf(() => put(subject, key, key)))) continue
         if (calls > before) throws++
-        if ((await held(subject, key)) !== key) lost++
+        if ((await cachedValue(subject, key)) !== key) lost++
       }
       await sleep(50)
       if (calls === 0) return undefined
@@ -100,7 +100,7 @@ export const probes: Probe[] = [
       if (!subject) return undefined
       const outcome = await outcomeOf(() => subject.set!('k', 'v'))
       await sleep(5)
-      const stored = (await held(subject, 'k')) === 'v'
+      const stored = (await cachedValue(subject, 'k')) === 'v'
       return `${threw(outcome) ? 'set throws' : 'ok'}${stored ? '' : ', value not stored'}`
     },
   },

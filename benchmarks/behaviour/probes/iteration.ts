@@ -1,5 +1,5 @@
 /** Probes key iteration while the cache is being modified. */
-import { held, type Probe, put } from '../probe.js'
+import { cachedValue, type Probe, put } from '../probe.js'
 
 const KEYS = ['a', 'b', 'c', 'd']
 const ENDLESS = 1000
@@ -17,7 +17,9 @@ export const probes: Probe[] = [
         seen.push(key)
         await subject.delete(key)
       }
-      const left = (await Promise.all(KEYS.map((key) => held(subject, key)))).filter((value) => value !== undefined)
+      const left = (await Promise.all(KEYS.map((key) => cachedValue(subject, key)))).filter(
+        (value) => value !== undefined,
+      )
       if (new Set(seen).size < seen.length) return 'one seen twice'
       return left.length === 0 ? 'all seen' : `${left.length} of ${KEYS.length} missed`
     },

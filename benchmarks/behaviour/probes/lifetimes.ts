@@ -1,7 +1,7 @@
 /** Probes how a numeric TTL is interpreted, exactly when an entry expires, and which methods see expired entries. */
 import type { FakeTime } from '../fake-time.js'
 import type { Library } from '../library.js'
-import { held, inUnit, openWithTtl, outcomeOf, type Probe, put, threw } from '../probe.js'
+import { cachedValue, inUnit, openWithTtl, outcomeOf, type Probe, put, threw } from '../probe.js'
 
 const DAY = 86_400_000
 
@@ -11,18 +11,18 @@ async function lifetime(library: Library, ttl: number, time: FakeTime): Promise<
   const outcome = await outcomeOf(() => openWithTtl(library, ttl, time))
   if (threw(outcome)) return 'throws'
   const subject = outcome.value as Awaited<ReturnType<typeof openWithTtl>>
-  const isHeld = async () => (await held(subject, 'k')) !== undefined
-  if (!(await isHeld())) return 'miss at once'
+  const isCached = async () => (await cachedValue(subject, 'k')) !== undefined
+  if (!(await isCached())) return 'miss at once'
   await time.advance(2)
-  if (!(await isHeld())) return 'expires'
+  if (!(await isCached())) return 'expires'
   await time.advance(2000)
-  if (!(await isHeld())) return 'expires after seconds'
+  if (!(await isCached())) return 'expires after seconds'
   await time.advance(60_000)
-  if (!(await isHeld())) return 'default TTL'
+  if (!(await isCached())) return 'default TTL'
   await time.advance(23 * DAY)
-  if (!(await isHeld())) return 'expires within 24 days'
+  if (!(await isCached())) return 'expires within 24 days'
   await time.advance(3 * DAY)
-  return (await isHeld()) ? 'forever' : 'expires after 24.8 days'
+  return (await isCached()) ? 'forever' : 'expires after 24.8 days'
 }
 
 const edge = (id: string, title: string, ttl: (library: Library) => number): Probe => ({
@@ -41,9 +41,9 @@ export const probes: Probe[] = [
       if (!library.open || !library.ttl) return undefined
       const subject = await openWithTtl(library, 2, time)
       await time.advance(10)
-      if ((await held(subject, 'k')) === undefined) return 'ms'
+      if ((await cachedValue(subject, 'k')) === undefined) return 'ms'
       await time.advance(2000)
-      return (await held(subject, 'k')) === undefined ? 'seconds' : 'neither'
+      return (await cachedValue(subject, 'k')) === undefined ? 'seconds' : 'neither'
     },
   },
   edge('ttl-zero', 'TTL 0', () => 0),
@@ -62,7 +62,7 @@ export const probes: Probe[] = [
       await time.advance(9999)
       const answers: string[] = []
       for (let step = 0; step < 3; step++) {
-        answers.push((await held(subject, 'k')) === undefined ? 'miss' : 'hit')
+        answers.push((await cachedValue(subject, 'k')) === undefined ? 'miss' : 'hit')
         await time.advance(1)
       }
       return answers.join(', ')
@@ -80,7 +80,7 @@ export const probes: Probe[] = [
       await time.advance(6000)
       await put(subject, 'k', 'w')
       await time.advance(6000)
-      return (await held(subject, 'k')) === 'w' ? 'new TTL' : 'old deadline'
+      return (await cachedValue(subject, 'k')) === 'w' ? 'new TTL' : 'old deadline'
     },
   },
   {

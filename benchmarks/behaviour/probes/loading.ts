@@ -1,9 +1,9 @@
 /** Probes what concurrent callers receive from a loader, and which value ends up cached. */
 import type { Library, Subject } from '../library.js'
-import { held, outcomeOf, type Probe, sleep, slowLoad, threw } from '../probe.js'
+import { cachedValue, outcomeOf, type Probe, sleep, slowLoad, threw } from '../probe.js'
 
 /** Changes a key while its load is in flight, and reports which value ends up cached. */
-async function fill(
+async function changeDuringLoad(
   library: Library,
   change: ((subject: Subject) => unknown) | undefined,
   subject: Subject,
@@ -18,7 +18,7 @@ async function fill(
   const outcome = await loading
   await changing
   await sleep(5)
-  const now = await held(subject, 'k')
+  const now = await cachedValue(subject, 'k')
   const cached = now === 'stale' ? 'stale' : now === 'fresh' ? 'fresh' : now === undefined ? 'not cached' : String(now)
   return threw(outcome) ? `${cached}; caller rejected` : cached
 }
@@ -26,17 +26,17 @@ async function fill(
 const opened = async (library: Library): Promise<Subject> => (await library.open?.({}, undefined)) ?? {}
 
 /** Makes ten concurrent `getOrSet` calls for one key. */
-async function ten(
+async function loadConcurrently(
   subject: Subject,
   load: () => Promise<unknown>,
-): Promise<{ loads: number; most: number; answers: unknown[] }> {
+): Promise<{ loads: number; maxConcurrent: number; answers: unknown[] }> {
   let loads = 0
   let running = 0
-  let most = 0
+  let maxConcurrent = 0
   const counted = async () => {
     loads++
     running++
-    most = Math.max(most, running)
+    maxConcurrent = Math.max(maxConcurrent, running)
     try {
       return await load()
     } finally {
@@ -44,11 +44,11 @@ async function ten(
     }
   }
   const outcomes = await Promise.all(Array.from({ length: 10 }, () => outcomeOf(() => subject.getOrSet!('k', counted))))
-  return { loads, most, answers: outcomes.map((outcome) => (threw(outcome) ? outcome.error : outcome.value)) }
+  return { loads, maxConcurrent, answers: outcomes.map((outcome) => (threw(outcome) ? outcome.error : outcome.value)) }
 }
 
-const loadsOf = (loads: number, most: number): string =>
-  loads === 1 ? '1 load' : `${loads} loads${most === 1 ? ', one after another' : ''}`
+const loadsOf = (loads: number, maxConcurrent: number): string =>
+  loads === 1 ? '1 load' : `${loads} loads${maxConcurrent === 1 ? ', one after another' : ''}`
 
 export const probes: Probe[] = [
   {
@@ -56,7 +56,7 @@ export const probes: Probe[] = [
     title: 'deleted while its load is in flight',
     run: async (library) => {
       const subject = await opened(library)
-      return fill(library, subject.delete && ((cache) => cache.delete!('k')), subject)
+      return changeDuringLoad(library, subject.delete && ((cache) => cache.delete!('k')), subject)
     },
   },
   {
@@ -64,7 +64,7 @@ export const probes: Probe[] = [
     title: 'set while its load is in flight',
     run: async (library) => {
       const subject = await opened(library)
-      return fill(library, subject.set && ((cache) => cache.set!('k', 'fresh')), subject)
+      return changeDuringLoad(library, subject.set && ((cache) => cache.set!('k', 'fresh')), subject)
     },
   },
   {
@@ -72,7 +72,7 @@ export const probes: Probe[] = [
     title: 'cleared while its load is in flight',
     run: async (library) => {
       const subject = await opened(library)
-      return fill(library, subject.clear && ((cache) => cache.clear!()), subject)
+      return changeDuringLoad(library, subject.clear && ((cache) => cache.clear!()), subject)
     },
   },
   {
@@ -99,8 +99,8 @@ export const probes: Probe[] = [
     async run(library) {
       const subject = await opened(library)
       if (!subject.getOrSet) return undefined
-      const { loads, most, answers } = await ten(subject, () => sleep(20, 'v'))
-      return `${loadsOf(loads, most)}${answers.every((answer) => answer === 'v') ? '' : '; not all answered'}`
+      const { loads, maxConcurrent, answers } = await loadConcurrently(subject, () => sleep(20, 'v'))
+      return `${loadsOf(loads, maxConcurrent)}${answers.every((answer) => answer === 'v') ? '' : '; not all answered'}`
     },
   },
   {
@@ -109,12 +109,12 @@ export const probes: Probe[] = [
     async run(library) {
       const subject = await opened(library)
       if (!subject.getOrSet) return undefined
-      const { loads, most, answers } = await ten(subject, async () => {
+      const { loads, maxConcurrent, answers } = await loadConcurrently(subject, async () => {
         await sleep(20)
         throw new Error('down')
       })
       const swallowed = answers.some((answer) => !(answer instanceof Error))
-      return `${loadsOf(loads, most)}${swallowed ? `; answers ${String(answers.find((answer) => !(answer instanceof Error)))}` : ''}`
+      return `${loadsOf(loads, maxConcurrent)}${swallowed ? `; answers ${String(answers.find((answer) => !(answer instanceof Error)))}` : ''}`
     },
   },
   {
@@ -170,7 +170,7 @@ export const probes: Probe[] = [
         n: number
       }[]
       one!.n = 2
-      const later = ((await held(subject, 'k')) as { n: number } | undefined)?.n
+      const later = ((await cachedValue(subject, 'k')) as { n: number } | undefined)?.n
       const seen = [other!.n === 2 && 'the other', later === 2 && 'the cache'].filter(Boolean)
       return seen.length === 0 ? 'not seen' : `seen by ${seen.join(', ')}`
     },

@@ -1,5 +1,5 @@
 /** Probes which values can be stored and read back, and whether readers share the same object. */
-import { held, outcomeOf, type Probe, put, threw } from '../probe.js'
+import { cachedValue, outcomeOf, type Probe, put, threw } from '../probe.js'
 
 const FALSY: readonly unknown[] = [0, '', false, null, Number.NaN]
 const shown = (value: unknown): string => (value === '' ? "''" : String(value))
@@ -42,7 +42,7 @@ export const probes: Probe[] = [
       await put(subject, 'k', 'old')
       const outcome = await outcomeOf(() => subject.set!('k', undefined))
       if (threw(outcome)) return 'throws'
-      const value = await held(subject, 'k')
+      const value = await cachedValue(subject, 'k')
       if (value !== undefined) return 'ignored, old value stays'
       return subject.has ? ((await subject.has('k')) ? 'stored' : 'deletes') : 'reads as a miss'
     },
@@ -54,9 +54,9 @@ export const probes: Probe[] = [
       const subject = await library.open?.({}, undefined)
       if (!subject) return undefined
       await put(subject, 'k', { n: 1 })
-      const first = (await held(subject, 'k')) as { n: number }
+      const first = (await cachedValue(subject, 'k')) as { n: number }
       first.n = 2
-      return ((await held(subject, 'k')) as { n: number }).n === 2 ? 'seen' : 'not seen'
+      return ((await cachedValue(subject, 'k')) as { n: number }).n === 2 ? 'seen' : 'not seen'
     },
   },
   {
@@ -68,7 +68,7 @@ export const probes: Probe[] = [
       const value = { n: 1 }
       await put(subject, 'k', value)
       value.n = 2
-      return ((await held(subject, 'k')) as { n: number }).n === 2 ? 'seen' : 'not seen'
+      return ((await cachedValue(subject, 'k')) as { n: number }).n === 2 ? 'seen' : 'not seen'
     },
   },
 ]

@@ -22,7 +22,7 @@ const WARM_UP_ROUNDS = 15
  * The fraction of calls that must hit or bypass as expected. On a busy machine, a few lookups time out, which doesn't
  * affect the median.
  */
-const LEAST_SHARE = 0.9
+const MIN_EXPECTED_FRACTION = 0.9
 
 type Send = (pool: Pg.Pool, id: number) => Promise<unknown>
 
@@ -64,7 +64,10 @@ export async function measureCalls(server: PostgresServer, rounds: number): Prom
   for (let round = -WARM_UP_ROUNDS; round < rounds; round++) {
     for (const caller of shuffled(all, random)) await caller.takeTurn(round >= 0)
   }
-  const figures = Object.entries(callers).map(([name, [caller, baseline]]) => [name, caller.figuresBeside(baseline)])
+  const figures = Object.entries(callers).map(([name, [caller, baseline]]) => [
+    name,
+    caller.figuresRelativeTo(baseline),
+  ])
   await Promise.all(all.map((caller) => caller.pool.end()))
   await Promise.all([inMemory, near, remote, scoped].map((connections) => connections.close()))
   await Promise.all([nearServer.stop(), onlyServer.stop()])
@@ -118,9 +121,9 @@ class Caller {
   }
 
   /** @throws Error if the calls were not of the expected kind */
-  figuresBeside(baseline: Caller): CallFigures {
+  figuresRelativeTo(baseline: Caller): CallFigures {
     const calls = this.#times.length * ROWS
-    if (this.expected !== undefined && this.#asExpected < LEAST_SHARE * calls) {
+    if (this.expected !== undefined && this.#asExpected < MIN_EXPECTED_FRACTION * calls) {
       const stats = JSON.stringify(this.connections.getStats!())
       throw new Error(`only ${this.#asExpected} of ${calls} calls were ${this.expected}: ${stats}`)
     }
