@@ -11,7 +11,6 @@ import {
   type Cache,
   type LoadContext,
   type NamespaceOptions,
-  type SyncCache,
   verifyHits,
   withLock,
 } from '@mtaio/core'
