@@ -1,5 +1,6 @@
 /** The adapter for any library in docs/adapters.md, called the way libraries with a get/set interface call it. */
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, onTestFinished } from 'vitest'
+import { plain, RespClient } from '#kit/clients/resp-client.js'
 import { blockWith, evaluate } from '../../repository/docs/printed.js'
 import { spanWith } from '../../repository/docs/run-recipe.js'
 import { KINDS } from '../adapters/shared-cache.js'
@@ -54,11 +55,11 @@ describe.each(KINDS)('the adapter for any library, on %s', (kind) => {
   it('translates TTLs from milliseconds', async () => {
     const { app, adapter, cache } = await start()
     const minutes: number[] = []
-    for (const ms of [HOUR, HOUR + 0.5, 9600 * HOUR, Infinity, undefined, null]) {
+    for (const ms of [HOUR, HOUR + 0.5, 9600 * HOUR, Number.MAX_SAFE_INTEGER, Infinity, undefined, null]) {
       await adapter.set('k', 'value', ms)
       minutes.push(Math.ceil((await cache.ttl('key:k'))! / 60 - 0.01))
     }
-    expect([minutes, app.errors()]).toEqual([[60, 60, 576_000, Infinity, 5, 5], ''])
+    expect([minutes, app.errors()]).toEqual([[60, 60, 576_000, Infinity, Infinity, 5, 5], ''])
   })
 
   it.each([
@@ -92,12 +93,27 @@ describe.each(KINDS)('the adapter for any library, on %s', (kind) => {
     await (app.redis ? app.redis.stop() : adapter.close())
     const calls = [adapter.get('k'), adapter.set('k', 1), adapter.set('k', 1, 0), adapter.delete('k'), adapter.clear()]
     expect(await Promise.all(calls)).toEqual([null, undefined, undefined, undefined, undefined])
-    // The failed `set` also tries to delete its key.
-    await expect.poll(() => app.errors().match(/Cache\w+Error/g), { timeout: 30_000 }).toHaveLength(6)
+    expect(app.errors().match(/Cache\w+Error/g)).toHaveLength(calls.length)
   })
 })
 
 it('the adapter for any library keeps at most 100 MiB of values in memory', async () => {
   const adapter = await open(await deploy('TTLCache'))
   await expectByteLimit(adapter.set, adapter.get)
+})
+
+it.runIf(KINDS.includes('Redis'))('the adapter for any library adds no keys to a full Redis server', async () => {
+  const app = await deploy('Redis')
+  const adapter = await open(app)
+  const server = await RespClient.open(app.redis!.port)
+  onTestFinished(() => server.close())
+  await adapter.set('unrelated', 'kept')
+  const keyCount = plain(await server.send('DBSIZE'))
+  await server.send('CONFIG', 'SET', 'maxmemory', '1')
+
+  for (let id = 0; id < 20; id++) await adapter.set(`user:${id}`, 'Ada')
+  expect(await adapter.get('unrelated')).toBe('kept')
+  await adapter.close() // waits for deletions that the adapter didn't await
+  expect(app.errors().match(/Cache\w+Error/g)).toHaveLength(20)
+  expect(plain(await server.send('DBSIZE'))).toEqual(keyCount)
 })
