@@ -1,7 +1,7 @@
 // @vitest-environment-options { "needsSqlite": true }
 /** Runs the recipe in docs/transactions.md that keeps an entry's TTL and tags. */
 import type { Cache } from '@mtaio/core'
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, vi } from 'vitest'
 import { BACKENDS, startBackend } from '#kit/clients/every-backend.js'
 import { blockWith, evaluate } from './printed.js'
 
@@ -25,6 +25,19 @@ describe.each(BACKENDS)('a transaction that copies the TTL and tags, on %s', (ba
     expect(ttl / DAY).toBeCloseTo(days)
     await cache.deleteByTag('team:1')
     expect(await cache.has('ada')).toBe(false)
+  })
+
+  it('keeps the TTL and tags of an entry that replaces the one that it read', async () => {
+    const connect = await startBackend(backend)
+    const [cache, other] = [connect(), connect()]
+    await cache.set('ada', 0, { ttl: '2d', tags: ['team:1'] })
+    const getEntry = cache.getEntry.bind(cache)
+    const replaceOnce = vi.fn().mockImplementationOnce(() => other.set('ada', 100, { ttl: '1d', tags: ['team:2'] }))
+    Object.assign(cache, { getEntry: (key: string) => getEntry(key).finally(replaceOnce) })
+    await (await addPointsIn(cache))('ada', 5)
+    const { value, ttl, tags } = (await getEntry('ada'))!
+    expect([value, tags]).toEqual([105, ['team:2']])
+    expect(ttl / DAY).toBeCloseTo(1)
   })
 
   it("doesn't restore an entry whose tag is invalidated before the commit", async () => {
