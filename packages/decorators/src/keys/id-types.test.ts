@@ -45,6 +45,10 @@ it('detects different types after the ID of an instance, and in it', () => {
   expect(differ('order:("1")ada', 'order:(1)ada')).toBe(true)
 })
 
+it('detects different types after a key prefix with a space', () => {
+  expect(differ('active users:7', 'active users:(7)')).toBe(true)
+})
+
 it.each<[string, unknown[], unknown[]]>([
   ['two strings', ['7'], ['8']],
   ['an ID and a name', [7], ['ada']],
@@ -53,6 +57,8 @@ it.each<[string, unknown[], unknown[]]>([
   ['a number and text that looks like a bigint', [7], ['7n']],
   ['a number and a UUID string', [7], [UUID]],
   ['a number and text that ends in one', [7], ['page 7']],
+  ['titles with and without parentheses', ['Rocky 2'], ['Dune (2021)']],
+  ['searches with and without quotes', ['iPhone 15 Pro'], ['iPhone "15" Pro']],
   ['an ID and a list of IDs', ['7'], [[7]]],
   ['an ID and null', ['7'], [null]],
   ['different properties', [{ page: 1 }], [{ zip: '90210' }]],
