@@ -1,6 +1,7 @@
 /** Calls work on a link with latency and limited bandwidth, and still end at their own timeouts. */
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { CacheTimeoutError } from '@mtaio/exceptions'
 import { Redis } from 'ioredis'
 import { createClient } from 'redis'
@@ -121,6 +122,43 @@ describe.runIf(requireRedis())('reading large replies over a slow link', () => {
     const before = await bytesSentBy(server)
     expect([...(await cache.getMany(keys))]).toEqual(entries)
     expect((await bytesSentBy(server)) - before).toBeLessThan(1.2 * 750 * 2000)
+  })
+
+  it.each([
+    { length: 1, bytes: 1_500_000 },
+    { length: 750, bytes: 2000 },
+  ])('only one of two servers transfers $length values of $bytes bytes', async ({ length, bytes }) => {
+    const servers = await Promise.all([startRedisServer(), startRedisServer()])
+    const keys = numbered('key', length)
+    const entries = keys.map((key) => [key, 'x'.repeat(bytes)] as const)
+    await openCacheWithFixedIds(servers, { operationTimeout: 20, compression: false, writeQuorum: 2 }).setMany(entries)
+    // With this round trip, a pause of the test machine doesn't look like a hung server.
+    const links = await Promise.all(servers.map((server) => openLink(server, { roundTrip: 80, megabits: 5 })))
+    const cache = openCacheWithFixedIds(links, { operationTimeout: 20 })
+    await cache.start()
+    for (let i = 0; i < 10; i++) await cache.get('missing')
+    const sent = async () => (await Promise.all(servers.map(bytesSentBy))).reduce((a, b) => a + b)
+    const before = await sent()
+    expect([...(await cache.getMany(keys))]).toEqual(entries)
+    expect((await sent()) - before).toBeLessThan(1.2 * length * bytes)
+  })
+
+  it.each(['hangs', 'is too slow to finish'])('get bypasses a server that begins to reply, but %s', async (trouble) => {
+    const servers = await Promise.all([startRedisServer(), startRedisServer()])
+    const links = await Promise.all(servers.map((server) => openLink(server)))
+    const cache = openCacheWithFixedIds(links, { operationTimeout: 4, compression: false, writeQuorum: 2 })
+    await cache.with({ timeout: 20 }).set('large', 'x'.repeat(3_000_000))
+    await cache.repair()
+    // The read starts at one of the two servers.
+    for (const link of links) {
+      setSpeed(link, { megabits: 4 })
+      const silence = { what: 'silence', direction: 'replies' } as const
+      const reading = cache.get('large')
+      if (trouble === 'hangs') await sleep(200).then(() => link.begin(silence))
+      expect(await reading).toHaveLength(3_000_000)
+      if (trouble === 'hangs') link.end(silence)
+      setSpeed(link, {})
+    }
   })
 
   it.each([1, 2])('a small read overtakes a 5 MB reply (servers: %i)', async (count) => {
