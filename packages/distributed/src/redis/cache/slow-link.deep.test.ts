@@ -20,6 +20,7 @@ import {
   startRedisServer,
   temporaryFolder,
 } from '#kit/servers/redis-server.js'
+import { command, startOneShardCluster } from '#kit/servers/redis-topologies.js'
 import { shortForm } from '../../../../core/test-support/short-form.js'
 import { contractCases } from '../../../test-support/contract.js'
 import { DistributedCache, type DistributedCacheOptions, migrate } from '../../index.js'
@@ -80,6 +81,23 @@ describe.runIf(requireRedis()).each(Object.entries(CONNECTIONS))('a new client t
     const cache = await open(100, { roundTrip: 40 })
     await cache.start()
     expect(await cache.with({ timeout: 20 }).get('key')).toBe('stored')
+  })
+})
+
+describe.runIf(requireRedis())('a Redis Cluster that has not loaded the scripts', () => {
+  it('caches loaded values, although a miss has no time to load a script', async () => {
+    const [master] = (await startOneShardCluster()).masters
+    const link = await openLink(master!)
+    await command(master!, 'CONFIG', 'SET', 'cluster-announce-port', link.port)
+    const cache = openCache([link], { operationTimeout: '750ms' })
+    await cache.start()
+    await command(master!, 'SCRIPT', 'FLUSH')
+    setSpeed(link, { roundTrip: 100 })
+    await vi.waitFor(async () => {
+      const load = vi.fn(() => 'loaded')
+      await cache.getOrSet('key', load)
+      expect(load).not.toHaveBeenCalled()
+    }, SOON)
   })
 })
 
