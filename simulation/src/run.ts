@@ -9,7 +9,7 @@ import type { VirtualTime } from './virtual-time.js'
 export interface RunOptions {
   readonly mutation?: Mutation | undefined
   readonly isTraced?: boolean
-  /** The calls and faults that do not happen, by their places in `parts`. */
+  /** The indexes of the calls and faults to skip when shrinking a history. */
   readonly omitted?: ReadonlySet<number>
 }
 
@@ -26,6 +26,6 @@ export interface Run {
   readonly calls: number
   readonly faults: number
   readonly isOver: boolean
-  /** Takes the next event; after the last one, judges. */
+  /** Runs the next event. After the last one, checks the history. */
   step(): void
 }

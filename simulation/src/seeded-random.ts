@@ -5,7 +5,7 @@ export class SeededRandom {
   private readonly draw: (bound: number) => number
 
   constructor(seed: number) {
-    // Seeds that follow each other must not draw alike.
+    // Scramble the seed, so that consecutive seeds give unrelated sequences.
     this.draw = seededRandom(
       Math.imul(seed ^ (seed >>> 16), 0x45d9f3b) + Math.imul(Math.floor(seed / 2 ** 32), 0x9e3779b1),
     )
@@ -16,7 +16,7 @@ export class SeededRandom {
     return this.draw(2 ** 32) / 2 ** 32
   }
 
-  /** Another generator, which draws on its own. */
+  /** Returns an independent generator, seeded from this one. */
   fork(): SeededRandom {
     return new SeededRandom(this.integer(2 ** 32))
   }
@@ -38,7 +38,7 @@ export class SeededRandom {
     return values[this.integer(values.length)]!
   }
 
-  /** One of the names, each as likely as its weight says. */
+  /** Picks a name, with a probability proportional to its weight. */
   weighted<N extends string>(weights: Readonly<Record<N, number>>): N {
     let total = 0
     for (const name in weights) total += weights[name]

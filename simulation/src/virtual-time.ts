@@ -18,7 +18,7 @@ export class VirtualTime {
   private readonly heap: Event[] = []
   private order = 0
 
-  /** Lets `fire` happen `delay` ms from now. */
+  /** Schedules `fire` to run `delay` ms from now. */
   schedule(fire: () => void, delay: number): CancelTimer {
     const event: Event = { at: this.now + Math.max(0, delay), order: this.order++, fire }
     this.push(event)
@@ -27,7 +27,10 @@ export class VirtualTime {
     }
   }
 
-  /** Lets the next event happen; false when there is none. What it sets off in promises is the caller's to wait for. */
+  /**
+   * Runs the next event, or returns false if there's none. The caller must wait for any promises that the event
+   * settles.
+   */
   step(): boolean {
     for (let event = this.pop(); event !== undefined; event = this.pop()) {
       if (event.fire === undefined) continue

@@ -21,17 +21,23 @@ const CHANGES: Record<string, Operation> = {
 }
 const LOADS: Record<string, Operation> = { getOrSet, getOrSetMany, withCache }
 
-/** The calls that a history makes inside a transaction. Those that have a value to roll back come more often. */
+/**
+ * The operations that can run inside a transaction. `set` and `cachePut` are repeated to make them more likely, because
+ * they have a value to roll back.
+ */
 export const INNER_OPERATIONS = [...Object.keys({ ...CHANGES, ...LOADS }), 'set', 'set', 'set', 'cachePut']
 
-/** What holds for the changes at the end. An error event does not name its call, so their failures need no cause. */
+/**
+ * The facts for changes that are deferred until the transaction ends. An error event doesn't identify its call, so a
+ * timeout of 0 exempts their failures from needing a cause.
+ */
 const AT_END = { isOrdered: false, budgets: SCAN_BUDGETS, patience: 0 }
 
-/** Makes changes without recording them, and collects what they are to do at the end. */
+/** Makes changes inside a transaction, and collects them so that they can be recorded when it ends. */
 class DeferringClient extends RecordedClient {
   readonly deferred: CallStart[] = []
 
-  /** @param outer - records the changes that fail, under the names of its namespace */
+  /** @param outer - The client that records failed changes, with its namespace prefix. */
   constructor(private readonly outer: RecordedClient) {
     super(outer.recorder, outer.name, outer.cache, outer.traits)
   }
@@ -42,7 +48,8 @@ class DeferringClient extends RecordedClient {
   ): Promise<void> {
     const changes = starts.map(withoutValue)
     await run([]).catch((error: unknown) => {
-      // The transaction ends here. This change may have been collected before its caller left, and the earlier ones were.
+      // The error ends the transaction. Its earlier changes were already deferred, and this one may have been too, so
+      // record them all as failed.
       for (const start of [...this.deferred, ...changes]) {
         this.recorder.fail(this.outer.begin({ ...start, ...AT_END }), error)
       }
@@ -52,7 +59,10 @@ class DeferringClient extends RecordedClient {
   }
 }
 
-/** Makes the changes of a branch that has outlived a rollback. Its values never reached the database, so they count as deletions. */
+/**
+ * Makes the changes of an unawaited branch that outlives a rollback. Its values never reached the database, so its
+ * writes are recorded as deletes.
+ */
 class RolledBackClient extends RecordedClient {
   constructor(private readonly actor: Actor) {
     const { recorder, name, cache, traits } = actor.client
@@ -63,7 +73,7 @@ class RolledBackClient extends RecordedClient {
     starts: readonly CallStart[],
     run: (calls: readonly Call[]) => Promise<unknown>,
   ): Promise<void> {
-    // That fails only if the cache is closed.
+    // These changes only reject if the cache is closed.
     await this.actor.client.record([], () => {
       const end = beginDeferred(this.actor, starts.map(withoutValue))
       return run([]).then(() => end(), end)
@@ -71,10 +81,12 @@ class RolledBackClient extends RecordedClient {
   }
 }
 
-/** Records that changes begin which report a failure as an event. Returns the function that records their end. */
+/**
+ * Records the start of changes that report failures through `error` events. Returns a function that records their end.
+ */
 function beginDeferred({ client, sleep }: Actor, starts: readonly CallStart[]): (rejection?: unknown) => Promise<void> {
   let failure: unknown
-  // The failures of other calls' loads are events, too.
+  // Ignore the events that other calls' failed loads emit.
   const stopListening = client.cache.on('error', (error) => {
     if (!(error instanceof CacheLoadError || error instanceof CacheSerializationError)) failure ??= error
   })

@@ -2,20 +2,20 @@
 import { ORIGINALS } from '../recording/call.js'
 
 /**
- * One key with any placement, and two on the same nodes, for transactions. They are spelled as `withCache` spells its keys, so that
- * decorated functions and plain calls meet.
+ * One independent key, and two that share a hash tag so that a transaction can use both. They follow `withCache`'s key
+ * format, so decorated functions and direct calls use the same entries.
  */
 export const KEYS = ['one:a', '{t}two:b', '{t}two:c'] as const
 /** The key that `increment` adds to, and the hot key. Its values are numbers. */
 export const COUNTER = 'count'
-/** The key that shows whether all is normal after the faults. */
+/** The key used to check that the cache works again after the failures. */
 export const PROBE = '{t}probe'
-/** The key that is written in each namespace at the beginning, and that no call names until the end. */
+/** The key that's written in each namespace at the start, and isn't used again until the end. */
 export const BYSTANDER = 'idle{t}'
 export const PREFIXES = ['{t}', '{t}two:b', 'one'] as const
 export const TAGS = ['red', 'blue'] as const
-/** The cache itself, two namespaces, and one within the first. */
+/** The root cache, two namespaces, and one nested in the first. */
 export const NAMESPACES = ['', 'n', 'm', 'n/inner'] as const
-/** A namespace of originals, and one within it. */
+/** An `originals` namespace, and one nested in it. */
 export const NAMESPACES_OF_ORIGINALS = [ORIGINALS, `${ORIGINALS}/inner`] as const
 export const ALL_NAMESPACES = [...NAMESPACES, ...NAMESPACES_OF_ORIGINALS] as const

@@ -20,7 +20,7 @@ import { type Actor, formOf, isValueOf, type Step, valueFor } from './step.js'
 
 type Reads = Promise<readonly Call[]>
 
-/** The calls that a load can make for a part of its value. */
+/** The calls that a loader can make to read a child entry. */
 const PARTS = { getOrSet, getOrSetMany, withCache: callCached, get: getPart }
 export const PART_OPERATIONS = Object.keys(PARTS) as (keyof typeof PARTS)[]
 
@@ -28,7 +28,7 @@ export const LOADING_OPERATIONS = {
   getOrSet,
   force(actor, step) {
     const forced = { ...step, loading: { ...step.loading, force: true } }
-    // A batch has no parts: it might be the load of one of them.
+    // Use a batch only if the load reads no child entry, because the batch might include the child's key.
     return step.load.part === undefined
       ? formOf(step, getOrSet, getOrSet, getOrSetMany)(actor, forced)
       : getOrSet(actor, forced)
@@ -68,7 +68,7 @@ async function getPart({ client }: Actor, { key }: Step): Reads {
   return reads
 }
 
-/** A loader of many keys that runs a load for each. */
+/** Returns a batch loader that runs `load` for each key. */
 export function manyOf(load: ScriptedLoad): LoadMany<unknown> {
   return async (keys, { of }) => {
     const pairs = await Promise.all(keys.map(async (key) => [key, await load(of(key))] as const))
@@ -76,10 +76,10 @@ export function manyOf(load: ScriptedLoad): LoadMany<unknown> {
   }
 }
 
-/** A call without a loader of its own. Only the cache itself has one. */
+/** Runs a call that uses the constructor's loader. Namespaces don't have one, so they use `getOrSet` instead. */
 function loadByCache(actor: Actor, step: Step, keys: readonly string[], call: () => Promise<unknown>): Reads {
   if (step.namespace !== '') return getOrSet(actor, step)
-  // The loader may get the key of a part in the same batch, so it has no parts.
+  // Don't read a child entry, because the loader may get the child's key in the same batch.
   const script = scriptOf(actor, { ...step, load: { ...step.load, part: undefined } })
   return new RecordedLoad(actor.client, keys, { ...script, isOfCache: true }, {}).run((load) => {
     for (const key of keys) actor.loads.set(key, load)
@@ -97,12 +97,12 @@ function scriptOf(actor: Actor, step: Step): LoadScript {
   return { ...script, value: `v${step.number}`, work, isCheck }
 }
 
-/** Only their scope tells the loads of `verifyHits` from those of a refresh. */
+/** Whether `verifyHits` started the current load. Only the async scope distinguishes it from a refresh. */
 function isCheck(): boolean {
   return scopes.current?.check !== undefined
 }
 
-/** A decorated function has no context by which it could name tags or a TTL. */
+/** Returns the script for a decorated function, which has no load context and so can't set tags or a TTL. */
 function plainScriptOf(actor: Actor, step: Step): LoadScript {
   return { ...scriptOf(actor, step), lateTags: undefined, lateTtl: undefined, isDecorated: true }
 }
@@ -120,14 +120,14 @@ export function signalOf({ sleep }: Actor, abortsAfter: number): AbortSignal {
 function callCached(actor: Actor, step: Step): Reads {
   const isUsed = formOf(step, true, true, true, true, false)
   const script = { ...plainScriptOf(actor, step), isPrivate: step.load.isPrivate || !isUsed }
-  // A call that `when` keeps from the cache cannot leave.
+  // A call that bypasses the cache because of `when` can't be aborted.
   const { signal } = isUsed ? optionsOf(actor, step) : step.cached
   return new RecordedLoad(actor.client, [step.key], script, step.cached).run((load) =>
     cachedFunction(actor, step, load, isUsed)(idOf(step), signal),
   )
 }
 
-/** The application's function that reads the key. */
+/** Returns the `withCache` function for the step's key. */
 function cachedFunction({ client }: Actor, step: Step, load?: ScriptedLoad, isUsed = true) {
   const { tags, ...options } = step.cached
   const decorate = withCache(client.cache, {
@@ -147,15 +147,15 @@ function put(actor: Actor, step: Step): Promise<void> {
   const hasRow = step.load.outcome !== 'no row'
   const value = valueFor(step, key)
   const storing = { ...cached, ttl: ttl ?? cached.ttl, tags: [...(cached.tags ?? []), ...tags] }
-  // `cachePut` can give stale windows only to the caches of mtaio, and the reference is none.
+  // `cachePut` only applies stale windows to real mtaio caches, not to the reference implementation.
   const staleFor = findNamespace(client.cache) === undefined ? 0 : staleWindowOf(cached)
   const write = { ...writeOf(key, value, storing), staleFor }
-  // A writer takes the options of the readers that its process has wrapped.
+  // Wrap the reader first, because `cachePut` uses the options of the matching `withCache` function in its process.
   cachedFunction(actor, step)
   const save = cachePut(client.cache, { ...addressOf(step), ttl, tags: () => tags })
   const removal = removalOf(actor, step)
-  // With `inheritTags` the tags of the old entry decide whether `cachePut` stores or removes, and a history does not know them.
-  // If the call fails, it may therefore have been the write of an original, which removes nothing.
+  // With `inheritTags`, the old entry's tags decide whether `cachePut` stores or deletes, and the history doesn't know
+  // them. In an `originals` namespace, a failed call may therefore have been a write, which doesn't queue a delete.
   const perhaps = { ...removal, isQueued: !isAmongOriginals(step.namespace) }
   const changes = hasRow ? [write, ...(client.traits.inheritsTags ? [perhaps] : [])] : [removal]
   const starts = changes.map((start) => ({ ...start, isOrdered: false, budgets: 3 }))
@@ -184,11 +184,11 @@ function evict(actor: Actor, step: Step): Promise<void> {
 /** A decorator's removal of the step's key. */
 function removalOf({ client }: Actor, { key }: Step): CallStart {
   const reachesPages = client.traits.inheritsTags
-  // The pages go in a second step.
+  // Invalidating the parent entries is a second operation, with its own timeout.
   return { kind: 'delete', key, reachesPages, budgets: reachesPages ? 2 : 1 }
 }
 
-/** The options by which a decorator arrives at the step's key. */
+/** Returns the decorator options that produce the step's key. */
 function addressOf({ key }: Step): { namespace: string; key: (id: string) => string } {
   return { namespace: key.slice(0, key.indexOf(':')), key: (id) => id }
 }

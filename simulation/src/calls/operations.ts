@@ -16,7 +16,7 @@ export const OPERATION_NAMES = [...Object.keys(OPERATIONS), 'commit'] as Operati
 export const SCHEMA = schemaOf((value) => ({ value }))
 const ASYNC_SCHEMA = schemaOf(async (value) => ({ value }))
 
-/** Makes the calls in one turn, in their order. Resolves when all have ended. */
+/** Starts the calls in order, in one event loop turn. Resolves when all have finished. */
 export async function perform(actor: Actor, steps: readonly Step<OperationName>[]): Promise<void> {
   const calls: (() => Promise<unknown>)[] = []
   for (const step of steps) {
@@ -41,10 +41,10 @@ function handleOf(actor: Actor, { namespace, view, leavesAfter = 1 }: Step): Rec
       // Like the cache's default, this outlasts the history.
       defaultTtl: '2d',
     })
-    // A write takes its place among the other calls only when its schema has answered.
+    // With an async schema, a write is ordered by when its validation finishes.
     return client.through(handle, { isOrdered: view === 'schema' })
   }
-  // A cache in memory has no such options.
+  // In-memory caches don't have `with()`.
   if (!('with' in client.cache)) return client
   const cache = client.cache as SharedCache
   if (view === 'signal') return client.through(cache.with({ signal: signalOf(actor, leavesAfter) }))
@@ -53,7 +53,10 @@ function handleOf(actor: Actor, { namespace, view, leavesAfter = 1 }: Step): Rec
     : withTimeout(client, TIMEOUTS[view])
 }
 
-/** The client with another time for the store, in seconds. A cache in memory has none. */
+/**
+ * Returns the client with a different timeout, in seconds. In-memory caches have no timeout, and are returned
+ * unchanged.
+ */
 export function withTimeout(client: RecordedClient, timeout: number): RecordedClient {
   if (!('with' in client.cache)) return client
   return client.through((client.cache as SharedCache).with({ timeout }), { patience: timeout * 1000 })

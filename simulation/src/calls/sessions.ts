@@ -14,7 +14,10 @@ type Session = SessionData & { value: string }
 
 /** The namespace that the store uses. */
 const NAMESPACE = 'session'
-/** A save waits for earlier ones, and is repeated if other clients save the same session. */
+/**
+ * The facts for `SessionStore` calls. A save waits for earlier saves, and is retried if other clients save the same
+ * session, so it may take many timeouts.
+ */
 const OF_STORE = { isOrdered: false, budgets: 40 }
 
 export class Sessions {
@@ -26,12 +29,12 @@ export class Sessions {
     this.#store = new SessionStore(client.cache)
   }
 
-  /** Reads the session, and then saves, renews or destroys it. A user who has none signs in. */
+  /** Reads the session, and then saves, renews, or destroys it. A user without a session signs in. */
   async request(step: Step): Promise<void> {
     const key = this.#cookie
     const session = key === undefined ? null : await this.#read(key)
     if (session === undefined) return
-    // The hash tag keeps it in a slot that `clear` visits.
+    // The hash tag keeps the session in a slot that `clear` visits.
     if (session === null) return this.#save(`{t}user${step.number}`, { cookie: {} } as Session, step, {})
     const save = (): Promise<void> => this.#save(key!, session, step, { isOriginal: true, isUpdate: true })
     const renew = (): Promise<void> =>
@@ -47,7 +50,7 @@ export class Sessions {
     if (key !== undefined) await this.#read(key, true)
   }
 
-  /** The ID from the user's last sign-in that has succeeded, with any client. */
+  /** The session ID from the user's last successful sign-in, on any client. */
   get #cookie(): string | undefined {
     const isSignIn = ({ kind, key, isUpdate, end }: Call): boolean =>
       kind === 'write' && key!.startsWith(`${NAMESPACE}/`) && !isUpdate && end < Number.POSITIVE_INFINITY

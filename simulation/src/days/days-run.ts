@@ -39,11 +39,11 @@ import {
   type Visit,
 } from './plan.js'
 
-/** How long after a fault old values may still be read, ms. */
+/** How long stale values may still be read after a failure ends, in ms. */
 const GRACE = 5000
-/** For how many seconds a client is in use to bring all servers up to date. */
+/** How long a client must keep making calls to bring all servers up to date, in seconds. */
 const SETTLING = 12
-/** A change that has failed is delivered later, and may then remove what was written for so long after it, ms. */
+/** A failed change is retried later, and may then remove values written up to this long after it, in ms. */
 const FAILURE_REACH = 11_000
 /** More events than this mean an endless loop. */
 const MAX_EVENTS = 300_000
@@ -60,15 +60,18 @@ export class DaysRun implements Run {
   isOver = false
   readonly #ledger = new Ledger()
   readonly #started: Member[] = []
-  /** The numbers of the servers that a new process lists. */
+  /** The indexes of the servers that a new process is configured with. */
   #list: readonly number[]
   #staying: Member | undefined
   #fault: PhaseFault | undefined
   #healedAt = Number.NEGATIVE_INFINITY
-  /** When the last call has failed, ms. */
+  /** The time of the most recent failed call, in ms. */
   #failedAt = Number.NEGATIVE_INFINITY
   #increments = 0
-  /** The servers that have failed since all were last up to date, and the keys that were written in trouble since then. */
+  /**
+   * The servers that have failed since all servers were last up to date, and the keys written during or just after
+   * those failures.
+   */
   readonly #failed = new Set<number>()
   readonly #writtenInTrouble = new Set<string>()
   /** For each client, the servers that have failed during its life. */
@@ -93,7 +96,7 @@ export class DaysRun implements Run {
       fault: happens() ? phase.fault : undefined,
       visits: phase.visits.map((visit) => ({ ...visit, calls: visit.calls.filter(happens) })),
     }))
-    // With a generator of its own, maintenance leaves the phases of a seed as they are.
+    // Use a separate generator, so that maintenance doesn't change a seed's phases.
     const drawn = drawMaintenance(new SeededRandom(seed + 2 ** 32), count, this.#copies, phases.length)
     const maintenance = drawn && { ...drawn, steps: drawn.steps.filter(happens) }
     const withSpare = maintenance === undefined ? this.scenario : { ...this.scenario, store: count + 1 }
@@ -129,7 +132,7 @@ export class DaysRun implements Run {
       if (fault !== undefined) this.#end(fault)
       if (settles) await this.#settle()
       if (number === maintenance?.after) await this.#maintain(maintenance)
-      // A near cache and a cache in a file have timers, which would take too many events.
+      // Near caches and SQLite caches have periodic timers, which would fire too often during a long pause.
       const hasTimers = this.scenario.settings.nearCache || this.scenario.store === 'file'
       if (hasTimers && pause > 6 * MINUTE) await this.#dismiss('closes')
       await this.#sleep(pause)
@@ -165,7 +168,7 @@ export class DaysRun implements Run {
     this.#list = list
     const after = new Placement(this.#listedIds)
     this.trace?.note(`the list becomes ${after.ids.join(' ')}`)
-    // Processes that start with the new list do not look for the only copy on its former owner.
+    // Without replication, entries that change owner are lost, because clients don't read from the former owner.
     if (this.#copies === 1) this.#ledger.mayLose((key) => before.order(key)[0] !== after.order(key)[0])
     await this.#visit(job)
     await this.#sleep(repairsAfter)
@@ -177,14 +180,15 @@ export class DaysRun implements Run {
     return deployment instanceof Servers ? this.#list.map((number) => deployment.nodes[number]!.id) : []
   }
 
-  /** Faults are drawn for the first list of servers. */
+  /** Maps a failure, which was generated for the initial servers, to the current server list. */
   #amongListed(fault: PhaseFault): PhaseFault {
     return { ...fault, servers: [...new Set(fault.servers.map((number) => this.#list[number % this.#list.length]!))] }
   }
 
   async #beginAndWait(fault: PhaseFault): Promise<void> {
     this.#begin(fault)
-    // Only their versions order two changes that have no server in common, and a version can be this far ahead.
+    // Two changes that have no server in common are ordered only by version, and versions can run `MAX_LEAD` ahead, so
+    // wait that long.
     await this.#sleep(MAX_LEAD + 200)
   }
 
@@ -194,7 +198,7 @@ export class DaysRun implements Run {
     this.#fault = fault
     this.trace?.note(`${fault.servers.map((number) => `n${number + 1}`).join(' and ')} ${fault.kind}`)
     for (const number of fault.servers) this.#failed.add(number)
-    // An entry that one server has missed is on the others alone, until it is copied.
+    // Until a missed write is repaired, only the other servers have it, so a second failure may lose it.
     if (this.#failed.size > 1) this.#ledger.mayLose((key) => this.#writtenInTrouble.has(key))
     if (this.#staying !== undefined) this.#witness(this.#staying)
     if (deployment instanceof SharedFile) return deployment.takeLock()
@@ -214,7 +218,7 @@ export class DaysRun implements Run {
       const node = deployment.nodes[servers[0]!]!
       if (kind === 'restarts empty') node.restartEmpty()
       else node.restartFromSnapshot()
-      // Until the server is resynced, a failure of another one can cost any entry.
+      // Until the server is resynced, another server's failure can lose any entry.
       for (const key of [...KEYS, COUNTER, ...BYSTANDERS]) this.#writtenInTrouble.add(key)
     }
     deployment.heal()
@@ -222,7 +226,10 @@ export class DaysRun implements Run {
     this.#healedAt = this.time.now
   }
 
-  /** A client that has missed all servers of a key, and exits, cannot tell others which of their entries still hold. */
+  /**
+   * Records the failures during a client's lifetime. If it may have missed all replicas of a key and then exits, it
+   * can't tell other clients which entries are still valid, so any miss is allowed.
+   */
   #witness(member: Member): void {
     const servers = new Set([...(this.#witnessed.get(member) ?? []), ...(this.#fault?.servers ?? [])])
     this.#witnessed.set(member, servers)
@@ -296,7 +303,7 @@ export class DaysRun implements Run {
     // The last change of another client may not have reached a near cache yet.
     if (this.scenario.settings.nearCache) await this.#sleep(MAX_STALENESS + 100)
     const isInHealth = this.#isInHealth
-    // The bits of a sum tell which increments it holds.
+    // Each increment adds a different power of two, so a sum's bits show which increments it includes.
     const value = call.kind === 'increment' ? 2 ** this.#increments++ : `v${this.calls}`
     this.calls++
     this.trace?.note(`${member.name} calls   ${Object.values(call).join(' ')} ${value}`)
@@ -319,7 +326,7 @@ export class DaysRun implements Run {
 
   #judge(key: string, value: unknown, isInHealth: boolean): void {
     const { quorum, readQuorum } = this.scenario.settings
-    // An increment needs one copy only.
+    // Counters are exempt, because an increment only needs one replica.
     const isAlwaysFresh = quorum === 'strict' && readQuorum === 2 && key !== COUNTER
     const mustBeFresh = isInHealth || isAlwaysFresh
     const violation = this.#ledger.judge(key, value, { now: this.time.now, mustBeFresh, mustHit: isInHealth })
@@ -334,7 +341,7 @@ export class DaysRun implements Run {
     else if (call.kind === 'clear') ledger.removed(() => true, outcome)
     else if (call.kind === 'delete') ledger.removed((key) => key === call.key, outcome)
     else if (call.kind === 'take') {
-      // One that finds nothing may delete the key all the same.
+      // A `take` that finds nothing may still delete the key.
       ledger.removed((key) => key === call.key, { ...outcome, isAcknowledged: result !== undefined })
     } else if (call.kind === 'increment') {
       if (outcome.isAcknowledged) ledger.wrote(COUNTER, counterOf(result), outcome, false)
@@ -344,7 +351,8 @@ export class DaysRun implements Run {
     } else if ('ttl' in call && (call.kind === 'set' || result === value)) {
       const entry = { value, tag: call.tag, expiresAt: now + call.ttl }
       if (!outcome.isInHealth) this.#writtenInTrouble.add(call.key)
-      // A load returns its value even if the cache has not taken it.
+      // A forced load returns its value even if it wasn't stored, so it only counts as acknowledged if a replica was
+      // available.
       const hasCopyUp = this.#copies > (this.#fault?.servers.length ?? 0) && this.scenario.settings.quorum !== 'strict'
       if (call.kind === 'getOrSet') ledger.loaded(call.key, entry)
       else if (call.kind === 'set') ledger.wrote(call.key, entry, outcome, this.#mustKeep(member, outcome))
@@ -352,7 +360,7 @@ export class DaysRun implements Run {
     }
   }
 
-  /** Whether a value that this client has just set may not be lost. */
+  /** Whether a value that this client has just set must survive. */
   #mustKeep(member: Member, { isInHealth }: Outcome): boolean {
     if (this.#mayHaveMissedAll(member) || this.time.now < this.#failedAt + FAILURE_REACH) return false
     return isInHealth || (this.#failed.size <= 1 && this.#copies > 1)

@@ -6,38 +6,38 @@ import { broken, type Violation } from '../rules/violation.js'
 export interface Entry {
   readonly value: unknown
   readonly tag: string | undefined
-  /** ms */
+  /** The expiration time, in ms. */
   readonly expiresAt: number
 }
 
-/** How a change has ended. */
+/** The outcome of a change. */
 export interface Outcome {
   readonly isAcknowledged: boolean
-  /** Whether all servers had been well for five seconds. Such a change also holds during later faults. */
+  /** Whether all servers had been healthy for five seconds. Such a change must also hold during later failures. */
   readonly isInHealth: boolean
 }
 
 interface Written extends Entry {
-  /** Set by the change that has replaced, deleted or invalidated it. */
+  /** Set once an acknowledged change has replaced, deleted, or invalidated the entry. */
   replaced?: 'in health' | 'in trouble'
 }
 
-/** Clients measure the time of the servers, so a TTL may end this much earlier or later, ms. */
+/** Clients only estimate the servers' time, so an entry may expire this much earlier or later, in ms. */
 const SKEW = 2000
 
 export class Ledger {
   readonly #written = new Map<string, Written[]>()
-  /** The entries that no fault may have cost. */
+  /** The entries that must survive any failure. */
   readonly #kept = new Map<string, Entry>()
 
-  /** @param isKept - whether a miss of the entry is wrong from now on */
+  /** @param isKept - Whether a later miss for this entry is a violation. */
   wrote(key: string, entry: Entry, outcome: Outcome, isKept: boolean): void {
     this.removed((each) => each === key, outcome)
     this.loaded(key, entry)
     if (isKept && outcome.isAcknowledged) this.#kept.set(key, entry)
   }
 
-  /** A loaded value may be stored. It is no change, so the cache may also keep what it had. */
+  /** Records a loaded value. It might not be stored, so the key's previous value stays valid too. */
   loaded(key: string, entry: Entry): void {
     this.#written.set(key, [...(this.#written.get(key) ?? []), { ...entry }])
     this.#kept.delete(key)
@@ -57,16 +57,16 @@ export class Ledger {
     }
   }
 
-  /** Excuses the miss of these keys, until they are written again. */
+  /** Allows misses for these keys until they're written again. */
   mayLose(concerns: (key: string) => boolean = () => true): void {
     for (const key of this.#kept.keys()) if (concerns(key)) this.#kept.delete(key)
   }
 
   /**
-   * Judges a read.
+   * Checks a read's result.
    *
-   * @param mustBeFresh - false during a fault and soon after it, if the settings allow old values then
-   * @param mustHit - whether the servers that have the entry can be reached
+   * @param mustBeFresh - False during and just after a failure, if the settings allow stale values then.
+   * @param mustHit - Whether the servers that have the entry are reachable.
    */
   judge(
     key: string,

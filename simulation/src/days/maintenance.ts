@@ -10,23 +10,23 @@ export interface Restart {
   readonly fault: PhaseFault
   readonly job: Visit
   /**
-   * What resyncs the server before the next one stops. An application that starts has never seen the server's earlier
-   * run.
+   * How the server is resynced before the next one stops. A newly started application never saw the server before its
+   * restart.
    */
   readonly resync: 'a script repairs' | 'the application runs' | 'the application starts'
 }
 
-/** All processes get another list, a job runs, and a script calls `repair()`. */
+/** The server list changes for new processes, a job runs, and a script calls `repair()`. */
 export interface Resize {
-  /** The numbers of the servers in the new list. */
+  /** The indexes of the servers in the new list. */
   readonly list: readonly number[]
   readonly job: Visit
-  /** ms */
+  /** The delay between the job and `repair()`, in ms. */
   readonly repairsAfter: number
 }
 
 export interface Maintenance {
-  /** The number of the phase that it follows. */
+  /** The index of the phase after which the maintenance runs. */
   readonly after: number
   readonly steps: readonly (Restart | Resize)[]
 }
@@ -36,10 +36,10 @@ export const BYSTANDERS = Array.from({ length: 6 }, (_, number) => `idle ${numbe
 export const WRITE_BYSTANDERS = BYSTANDERS.map((key): Call => ({ kind: 'set', key, tag: 'idle', ttl: 30 * DAY }))
 export const READ_BYSTANDERS = BYSTANDERS.map((key): Call => ({ kind: 'get', key }))
 
-/** The share of the histories on several servers that have maintenance. */
+/** The fraction of multi-server histories that include maintenance. */
 const SHARE = 0.4
 
-/** A server that is added has the number `count`. */
+/** Generates a history's maintenance, if any. An added server gets the index `count`. */
 export function drawMaintenance(
   random: SeededRandom,
   count: number,

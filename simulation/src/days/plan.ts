@@ -13,18 +13,18 @@ export type Call =
   | { readonly kind: 'deleteByPrefix'; readonly prefix: string }
   | { readonly kind: 'clear' }
 
-/** A process that starts and makes calls. One that stays is used again in later phases. */
+/** A process that starts and makes calls. If it stays, later phases reuse it. */
 export interface Visit {
   readonly calls: readonly Call[]
   readonly end: 'closes' | 'dies' | 'stays'
 }
 
 export interface PhaseFault {
-  /** A server that is cut off goes on running, and answers nobody. */
+  /** A server that's cut off keeps running, but no client can reach it. */
   readonly kind: 'is down' | 'is cut off' | 'stops' | 'cannot save' | 'restarts empty' | 'restarts from a snapshot'
-  /** The numbers of the servers, from 0. */
+  /** The indexes of the affected servers. */
   readonly servers: readonly number[]
-  /** How long the fault goes on between the visits, ms. */
+  /** How long the failure continues after each visit, in ms. */
   readonly lasts: number
 }
 
@@ -33,7 +33,7 @@ export interface Phase {
   readonly visits: readonly Visit[]
   /** Whether a client then stays in use for long enough to bring all servers up to date. */
   readonly settles: boolean
-  /** ms */
+  /** The pause after the phase, in ms. */
   readonly pause: number
 }
 
@@ -54,7 +54,7 @@ export function drawPhases(random: SeededRandom, servers: number, copies: number
   const filling = KEYS.map((key): Call => ({ kind: 'set', key, tag: random.pick(TAGS), ttl: 30 * DAY }))
   const phases: Phase[] = [{ fault: undefined, visits: [{ calls: filling, end: 'closes' }], settles: false, pause: 0 }]
   for (let more = 2 + random.integer(4); more > 0; more--) {
-    // A server that loses its data while another one is behind may take the only copy of a change with it.
+    // Only lose data once all servers are up to date. Otherwise, the server might hold the only copy of a change.
     const mayLoseData = copies > 1 && phases.at(-1)!.settles
     const fault = random.chance(0.7) ? drawFault(random, servers, mayLoseData) : undefined
     const visits = Array.from({ length: 1 + random.integer(2) }, () => drawVisit(random))

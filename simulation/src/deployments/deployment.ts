@@ -11,55 +11,55 @@ export interface Member {
   readonly cache: Cache
 }
 
-/** The clients of a history, by their places. */
+/** A history's clients, by index. */
 export interface Members {
   at(place: number): Member
-  /** The client in this place dies or closes its cache, and another one starts. */
+  /** Kills this client or closes its cache, and starts a replacement. */
   replace(place: number, how: 'dies' | 'closes'): void
-  /** A stopped client goes on. */
+  /** Resumes a paused client. */
   resume(place: number): void
 }
 
 export interface Effect {
   readonly kind: TroubleKind
-  /** ms */
+  /** When the effect ends, in ms. */
   readonly until: number
-  /** Of the one client that it concerns. @defaultValue all */
+  /** The index of the only affected client. @defaultValue all */
   readonly place?: number | undefined
-  /** The one namespace that a loss concerns. @defaultValue all */
+  /** The only namespace that may lose entries. @defaultValue all */
   readonly namespace?: string | undefined
 }
 
 export interface Fault {
-  /** ms */
+  /** When the fault happens, in ms. */
   readonly at: number
   readonly says: string
   readonly isTrouble: boolean
-  /** What it does to the callers. @defaultValue nothing */
+  /** How the fault affects callers. @defaultValue none */
   readonly effects?: readonly Effect[] | undefined
   apply(members: Members): void
 }
 
 export interface Deployment {
-  /** Commands that were sent, and messages that were lost or came twice. */
+  /** The numbers of commands sent, and of messages lost or duplicated. */
   readonly counts: { readonly commands: number; readonly mishaps: number }
-  /** How far the times of its clients are apart at most, ms. */
+  /** The maximum difference between its clients' clocks, in ms. */
   readonly skew: number
-  /** Whether messages are lost or take long until the faults end. @defaultValue false */
+  /** Whether the network drops or delays messages until the failures end. @defaultValue false */
   readonly isUnreliable?: boolean
   /** How long after its deadline a call may end, ms. */
   readonly lateness?: number
   start(name: string, settings: Settings): Member
   /**
-   * @param span - when the last call is made, ms
-   * @param namespaces - those of the calls
-   * @param turnTimes - when clients make their calls, ms
+   * @param span - The time of the last call, in ms.
+   * @param namespaces - The namespaces that the calls use.
+   * @param turnTimes - The times at which clients make calls, in ms.
    */
   drawFaults(clients: number, span: number, namespaces: readonly string[], turnTimes?: readonly number[]): Fault[]
   /** Ends all faults. */
   heal(): void
-  /** Does what an operator does after the faults. */
+  /** Repairs the replicas, as an operator would after the failures. */
   repair(member: Member): Promise<unknown>
-  /** Frees what it holds outside of the simulation. */
+  /** Releases real resources, such as files and timers. */
   end(): void
 }

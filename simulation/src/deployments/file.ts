@@ -21,15 +21,18 @@ import type { Deployment, Fault, Member } from './deployment.js'
 import { drawClosing, drawOutages, type Outage } from './faults.js'
 import { Process } from './process.js'
 
-/** How long a turn of the event loop takes at most, and the pause between two attempts to get the lock, ms. Real pauses are shorter. */
+/**
+ * The maximum duration of an event loop turn, and the maximum pause between attempts to get the lock, in ms. Real
+ * pauses are shorter.
+ */
 const LONGEST_TURN = 3
 const LONGEST_PAUSE = 100
 
 export class SharedFile implements Deployment {
   readonly counts = { commands: 0, mishaps: 0 }
-  /** Times in the file are whole ms. */
+  /** SQLite timestamps are rounded to whole milliseconds. */
   readonly skew = 1
-  /** A write that fails tries once more, to remove the old value. */
+  /** A failed write makes one more attempt, to remove the stale value. */
   readonly lateness = 2 * LONGEST_PAUSE
   readonly #folder = mkdtempSync(join(tmpdir(), 'mtaio-simulation-'))
   readonly #path = join(this.#folder, 'cache.db')

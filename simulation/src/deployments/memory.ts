@@ -16,7 +16,7 @@ export class Memory implements Deployment {
     private readonly isReference: boolean,
   ) {}
 
-  /** Leaves out the settings that are about a store. */
+  /** Starts a cache, ignoring the settings that only apply to shared stores. */
   start(name: string, { waitForWrite, codec, encryption, compression, ...settings }: Settings): Member {
     const process = new Process(this.time)
     const { clock } = process

@@ -24,20 +24,23 @@ export class Process {
     return this.state === 'stopped'
   }
 
-  /** Lets it do something now; once it goes on, if it is stopped; never, if it is dead. */
+  /** Runs `step` immediately. A stopped process defers it until it resumes, and a dead one drops it. */
   run(step: () => void): void {
     if (this.state === 'running') step()
     else if (this.state === 'stopped') this.held.push(step)
   }
 
-  /** As SIGSTOP: it does nothing, while its clocks go on and what is sent to it waits. */
+  /** Pauses the process, like SIGSTOP. Its clocks keep running, and incoming events are queued. */
   stop(): void {
     if (this.state !== 'running') return
     this.state = 'stopped'
     this.stoppedAt = this.time.now
   }
 
-  /** As SIGCONT: all that has come meanwhile happens now, a turn each, in its order. How long it was stopped, ms. */
+  /**
+   * Resumes the process, like SIGCONT, and runs the queued events in order, one per turn. Returns how long it was
+   * stopped, in ms.
+   */
   goOn(): number {
     const stopped = this.stoppedFor
     if (this.state === 'stopped') this.state = 'running'
@@ -45,7 +48,7 @@ export class Process {
     return stopped
   }
 
-  /** As SIGKILL. How long it was stopped before, ms. */
+  /** Kills the process, like SIGKILL. Returns how long it had been stopped, in ms. */
   die(): number {
     const stopped = this.stoppedFor
     this.state = 'dead'

@@ -15,14 +15,14 @@ import type { VirtualTime } from '../virtual-time.js'
 import type { SimulatedNode } from './node.js'
 import type { Process } from './process.js'
 
-/** What the connection goes through. */
+/** The network path that the connection uses. */
 export interface Wire {
   readonly time: VirtualTime
   delay(node: SimulatedNode): number
   passes(node: SimulatedNode, way: 'to' | 'back'): boolean
 }
 
-/** A message that did not get through is sent again after so long, ms. */
+/** The delay before a lost message is retransmitted, in ms. */
 const RETRANSMISSION = 30
 
 export class SimulatedPushConnection implements PushConnection {
@@ -81,7 +81,11 @@ export class SimulatedPushConnection implements PushConnection {
     this.node.engine.disconnect(this.#client)
   }
 
-  /** @param isNoticed - whether the client learns of it */
+  /**
+   * Drops the connection.
+   *
+   * @param isNoticed - Whether the client is notified.
+   */
   lose(isNoticed: boolean): void {
     if (this.#isOver) return
     this.close()
@@ -91,7 +95,7 @@ export class SimulatedPushConnection implements PushConnection {
       time.schedule(() => this.process.run(() => this.listener.onClosed(error)), this.wire.delay(this.node))
   }
 
-  /** One way, behind what was sent before. */
+  /** Sends a message in one direction, after all earlier messages in that direction. */
   #travel(way: 'to' | 'back', arrive: () => void): void {
     const queue = this.#queues[way]
     queue.push({ at: this.wire.time.now + this.wire.delay(this.node), arrive })

@@ -23,13 +23,13 @@ const MESSAGES: Readonly<Record<Refusal, string>> = {
 }
 /** The writes that need no memory. */
 const FREEING = new Set(['DEL', 'UNLINK', 'PEXPIRE', 'PERSIST'])
-/** The place of a script's first key in its command. */
+/** The index of a script's first key in its command. */
 const FIRST_KEY = 3
 
-/** Ends a command at the write that is refused. */
+/** Aborts a command at its first rejected write. */
 class Refused extends Error {}
 
-/** Runs a command on a node that refuses writes. */
+/** Runs a command on a server that rejects writes. */
 export function executeRefusing(node: DirectNode, command: Command, refusal: Refusal): Reply {
   const name = command[0] as string
   if (name === 'SET' || (refusal === 'MISCONF' && FREEING.has(name))) return new ReplyError(MESSAGES[refusal])
@@ -62,15 +62,15 @@ export function executeRefusing(node: DirectNode, command: Command, refusal: Ref
   }
 }
 
-/** The writes of one command. Each method throws `Refused` where the command ends. */
+/** Tracks one command's writes. Each method throws `Refused` where Redis would abort the command. */
 class RefusingRun {
-  /** Whether the last value was not stored, so that its markers stay as they are. */
+  /** Whether the last value was postponed instead of stored, in which case its markers must stay unchanged. */
   isPostponing = false
   #hasWritten = false
   /** Whether the script has noticed that the server is full. */
   #knowsIsFull = false
   #plan: ScriptRun | undefined
-  /** The steps that the client is to send again, by their places. */
+  /** The indexes of the steps that the client must resend. */
   readonly #postponed = new Set<number>()
 
   constructor(
@@ -91,20 +91,21 @@ class RefusingRun {
     this.free()
   }
 
-  /** Whether the value is stored under the key that is this part of the request. */
+  /** Returns whether the value may be stored. `part` is the index of its key in the request. */
   admits(request: RequestReader, part: number, value: Uint8Array): boolean {
     const { engine, command } = this
     this.isPostponing = false
     if (this.refusal === 'MISCONF') throw new Refused()
     if (command[1] === APPLY.sha1) return this.#admitsInPlan(request, part, value)
-    // The sum of a counter that exists replaces it. With `touch` there is no other write.
+    // Updating an existing counter replaces its value, which needs no memory. With `touch`, it's the script's only
+    // write.
     const slot = command[1] === INCREMENT.sha1 ? engine.find(request, part) : -1
     if (slot >= 0 && (command.at(-1) === 'touch' || isSameCounter(engine.store.valueOf(slot), value))) this.free()
     if (!this.#hasWritten) throw new Refused()
     return true
   }
 
-  /** Returns the reply with the answer `full` for the steps that were postponed. */
+  /** Returns the reply, with the `full` status for each postponed step. */
   withPostponed(reply: Reply, node: DirectNode): Reply {
     if (this.#postponed.size === 0) return reply
     const answers = Array.isArray(reply)
@@ -118,7 +119,7 @@ class RefusingRun {
     const { steps, isAtomic } = this.#plan
     const step = steps.find(({ key }) => key === part)
     if (step === undefined) {
-      // A marker. The steps that maintain one delete their own key first.
+      // This write is to a marker. Steps that maintain a marker delete their own key first.
       if (steps.some(({ action }) => action > Opcode.logPrefix)) this.free()
     } else if (step.action === Opcode.patch) this.free()
     else if (step.action === Opcode.logPrefix || (isTombstone(value) && (step.flags & Flag.KEEPS_OLDER) === 0))
@@ -134,8 +135,8 @@ class RefusingRun {
   }
 
   /**
-   * A single value takes the place of the older one if it is no longer. Otherwise it deletes that one, unless it has `KEEPS_OLDER` or its
-   * plan is atomic.
+   * A single value replaces the old one if it isn't larger. Otherwise, the old one is deleted, unless the write has
+   * `KEEPS_OLDER` or its plan is atomic.
    */
   #makeRoom(request: RequestReader, { key, flags }: ParsedOperation, value: Uint8Array): void {
     const { store } = this.engine
@@ -153,7 +154,7 @@ class RefusingRun {
   }
 }
 
-/** A sum keeps the lifetime of the number that it was added to. */
+/** Whether `sum` updates the stored counter. An update keeps the counter's expiration. */
 function isSameCounter(stored: Uint8Array, sum: Uint8Array): boolean {
   return !isTombstone(stored) && Buffer.compare(stored.subarray(16, 24), sum.subarray(16, 24)) === 0
 }

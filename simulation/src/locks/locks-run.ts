@@ -1,8 +1,8 @@
 /**
- * A history in which clients compete for locks among the faults of their deployment. It checks two rules:
+ * A history in which clients compete for locks during failures. It checks two rules:
  *
- * 1. A lock has one holder, unless the guide allows two.
- * 2. Soon after the last fault no lock is left without a holder, as long as its client runs.
+ * 1. A lock has at most one holder, except where the locking guide allows two.
+ * 2. Soon after the last failure, every unused lock is free, unless a client that used it has died or closed.
  */
 import { type Cache, type LockContext, withLock } from '@mtaio/core'
 import { CacheError } from '@mtaio/exceptions'
@@ -47,11 +47,11 @@ const LOCKS: readonly LockName[] = [
   { namespace: 'n', key: 'a' },
   { namespace: '', key: 'b' },
 ]
-/** The short TTL needs renewals within a history, and the long one never ends. */
+/** The short TTL needs renewals during a history, and the long one outlasts it. */
 const TTLS = [6000, 600_000, 600_000]
-/** A release that is under way when the faults end may fail once more. */
+/** A release that's in flight when the failures end may fail once more. */
 const SOON = RECOVERY + OPERATION_TIMEOUT
-/** Every call has ended this long after the last fault, ms. */
+/** The time that calls have to finish after the last failure, in ms. */
 const MAX_WAIT = 60_000
 /** More events mean an endless loop. */
 const MAX_EVENTS = 100_000
@@ -92,7 +92,7 @@ export class LocksRun implements Run, Members {
       const [call, at] = [drawCall(random, clients, locks), random.between(0, span)]
       if (happens()) time.schedule(() => this.at(call.place).process.run(() => void this.#perform(call)), at)
     }
-    // A flood hits the namespaces around those of the locks, and so must cost no lock.
+    // Retry queue overflows target the namespaces that contain the locks, and must not remove any lock.
     const faults = this.deployment.drawFaults(clients, span, ['', 'n'])
     for (const fault of faults) if (!fault.isTrouble || happens()) time.schedule(() => this.#happen(fault), fault.at)
     const last = Math.max(span, ...faults.map(({ at }) => at))

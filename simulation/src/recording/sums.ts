@@ -3,26 +3,26 @@
  * how many times it was applied. Values written by `set` use only the higher digits.
  */
 
-/** So many digits leave twelve bits of a safe integer for the numbers that are set. */
+/** This many base-4 digits leave twelve bits of a safe integer for the values that `set` writes. */
 export const MOST_INCREMENTS = 20
 const ABOVE_DIGITS = 4 ** MOST_INCREMENTS
 
-/** @param place - among the increments of a history, from 0 */
+/** Returns the amount for a history's increment, given its zero-based index. */
 export function amountOf(place: number): number {
   return 4 ** place
 }
 
-/** What a step sets. */
+/** Returns the counter value that a step writes. */
 export function baseFor(step: number): number {
   return (step + 1) * ABOVE_DIGITS
 }
 
-/** The number that was set before the increments in a sum; 0 if the key was absent. */
+/** Returns the value to which a sum's increments were added, or 0 if the key was missing. */
 export function baseIn(sum: string): number {
   return Number(sum) - (Number(sum) % ABOVE_DIGITS)
 }
 
-/** How often an amount is in a sum. `NaN` for a value that is no number. */
+/** Returns how many times `amount` was added to a sum, or `NaN` if the value isn't a number. */
 export function timesIn(sum: string, amount: number): number {
   return Math.floor(Number(sum) / amount) % 4
 }

@@ -5,11 +5,11 @@
 import type { Call } from './call.js'
 
 /**
- * - `'outage'`: a server or its answers may be out of reach, so any call may fail.
- * - `'stall'`: a server answers everything, but only at the end.
- * - `'read-only'`: the store takes no change, and answers reads.
- * - `'full'`: the store takes no new value. It answers reads, and deletes.
- * - `'loss'`: any entry that is there may go.
+ * - `'outage'`: a server may be unreachable or its responses lost, so any call may fail.
+ * - `'stall'`: a server responds to every command, but only when the stall ends.
+ * - `'read-only'`: the store rejects all changes, but serves reads.
+ * - `'full'`: the store rejects new values, but serves reads and deletes.
+ * - `'loss'`: any existing entry may be evicted or lost.
  */
 export type TroubleKind = 'outage' | 'stall' | 'read-only' | 'full' | 'loss'
 
@@ -19,7 +19,7 @@ export interface Period {
   readonly until: number
 }
 
-/** Whether a call was under way during one of the periods. */
+/** Whether a call was in flight during any of the periods. */
 export function meets(
   periods: readonly Period[] | undefined,
   { startedAt, endedAt }: Pick<Call, 'startedAt' | 'endedAt'>,
@@ -28,11 +28,11 @@ export function meets(
 }
 
 export interface Loss extends Period {
-  /** The one namespace whose entries may go, without those within it. @defaultValue all */
+  /** The only namespace that may lose entries, excluding its nested namespaces. @defaultValue all */
   readonly namespace?: string | undefined
 }
 
-/** The losses that concern a key, which begins with its namespace. */
+/** Returns the losses that can affect a key. The key includes its namespace path. */
 export function lossesOf(key: string, losses: readonly Loss[] = []): Loss[] {
   const own = key.split('/').slice(0, -1).join('/')
   return losses.filter(({ namespace = own }) => namespace === own)
@@ -40,9 +40,12 @@ export function lossesOf(key: string, losses: readonly Loss[] = []): Loss[] {
 
 export interface Trouble extends Loss {
   readonly kind: TroubleKind
-  /** The one client that it concerns. @defaultValue all */
+  /** The only affected client. @defaultValue all */
   readonly client?: string | undefined
 }
 
-/** How long after a fault calls may still fail, ms: a client pings a server that is down once a second, and then delivers its queue. */
+/**
+ * How long calls may still fail after a failure ends, in ms. A client pings a failed server once a second, and then
+ * delivers its retry queue.
+ */
 export const RECOVERY = 3000

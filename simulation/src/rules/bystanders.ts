@@ -7,7 +7,11 @@ import { lostWrites } from './lost-writes.js'
 import type { Tolerances } from './stale-reads.js'
 import { broken, type Violation } from './violation.js'
 
-/** Only a `clear`, or a loss in its own namespace, excuses a bystander's miss. @param keys - with their namespaces */
+/**
+ * Reports lost bystanders. Only a `clear`, or a loss in the bystander's own namespace, explains a miss.
+ *
+ * @param keys - The bystanders' keys, including their namespace paths.
+ */
 export function lostBystanders(calls: readonly Call[], keys: readonly string[], tolerances: Tolerances): Violation[] {
   const lost = keys.filter((key) => lostWrites(calls, tolerances, [key]).length > 0)
   if (lost.length === 0) return []

@@ -2,7 +2,7 @@
 import type { Call } from '../recording/call.js'
 import type { Violation } from './violation.js'
 
-/** Keys under which the last reads of all clients do not agree, or could not be made. */
+/** Reports keys for which the clients' final reads differ or fail. */
 export function disagreements(calls: readonly Call[]): Violation[] {
   const seen = new Map<string, Map<string, string>>()
   const violations: Violation[] = []

@@ -2,7 +2,7 @@
 import { type Call, describeCall } from '../recording/call.js'
 import type { Violation } from './violation.js'
 
-/** Loads of one key by two clients at the same time. */
+/** Reports loads of the same key that overlap on two clients. */
 export function overlappingLoads(calls: readonly Call[]): Violation[] {
   const violations: Violation[] = []
   const last = new Map<string, Call>()

@@ -5,13 +5,13 @@ import { broken, type Violation } from './violation.js'
 
 /** A tombstone that a full server has stored under a key that it did not have. */
 export interface AddedTombstone {
-  /** As the history spells it. */
+  /** The key as recorded in the history, including its namespace path. */
   readonly key: string
-  /** ms */
+  /** When the tombstone was stored, in ms. */
   readonly at: number
 }
 
-/** Returns the tombstones of keys that never had a value, and that no call was to remove. */
+/** Reports tombstones for keys whose only changes were writes rejected with `OOM`. */
 export function needlessTombstones(calls: readonly Call[], added: readonly AddedTombstone[]): Violation[] {
   return added.flatMap(({ key, at }) => {
     const changes = callsOn(key, calls).filter(

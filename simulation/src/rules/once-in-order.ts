@@ -6,7 +6,7 @@ import { type Call, describeCall, hasSaid, SOME_VALUE } from '../recording/call.
 import { baseIn, timesIn } from '../recording/sums.js'
 import { broken, type Violation } from './violation.js'
 
-/** Returns the increments that are in one sum twice, or were added to two numbers. */
+/** Reports increments that appear twice in one sum, or were added to two different base values. */
 export function repeatedIncrements(calls: readonly Call[]): Violation[] {
   return calls.flatMap((increment) => {
     const { key, amount } = increment
@@ -18,7 +18,10 @@ export function repeatedIncrements(calls: readonly Call[]): Violation[] {
   })
 }
 
-/** Returns the atomic calls that have replaced what their own client was to write after them. Only a plain read may be overtaken. */
+/**
+ * Reports atomic calls that replaced a value written by a later call from the same client. Only plain reads may see a
+ * later call's write.
+ */
 export function overtakenCalls(calls: readonly Call[]): Violation[] {
   return calls.flatMap((read) => {
     if (!read.isAtomic || !read.isOrdered || !hasSaid(read) || (read.value ?? SOME_VALUE) === SOME_VALUE) return []

@@ -7,7 +7,10 @@
  */
 import type { Call } from '../recording/call.js'
 
-/** The instant from which a change counts. A forced load replaces what was there when it was called. */
+/**
+ * Returns a change's logical start time. For a load, that's the start of its call, because a forced load replaces the
+ * value that existed then.
+ */
 export function beginningOf(change: Call): number {
   return (change.load?.caller ?? change).start
 }
@@ -21,16 +24,19 @@ export function precedes(first: Call, second: Call): boolean {
 
 /** Whether the value of a write or a load is older than a change. */
 export function isOlder(source: Call, change: Call): boolean {
-  // A logout is final, also for the saves that come after it.
+  // A logout is final, even for session saves that start after it.
   if (source.isUpdate && change.kind === 'delete') return true
   return source.kind === 'fill' ? source.start < beginningOf(change) : precedes(source, change)
 }
 
-/** Whether a read has to reflect a change. A change that failed counts for its own client at once, and for others once it is delivered. */
+/**
+ * Whether a read must reflect a change. A failed change applies immediately for its own client, and for others once
+ * it's delivered.
+ */
 export function mustReflect(read: Call, change: Call): boolean {
   if (change.delivered < read.start) return true
   if (read.client === change.client) return change.queued < read.start || precedes(change, read)
-  // A load is over before its value is stored.
+  // Use the end of the call, because a loader finishes before its value is stored.
   const changedAt = (change.load?.caller ?? change).endedAt
   return precedes(change, read) && changedAt + read.lag <= read.startedAt
 }
