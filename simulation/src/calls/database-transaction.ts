@@ -4,8 +4,8 @@
  */
 import { aroundTransaction } from '@mtaio/core'
 import { CacheLoadError, CacheSerializationError } from '@mtaio/exceptions'
-import { type Call, isAmongOriginals } from '../recording/call.js'
-import { CallerLeft, RecordedClient, SCAN_BUDGETS } from '../recording/recorded-client.js'
+import { type Call, isInOriginalsNamespace } from '../recording/call.js'
+import { CallerAborted, RecordedClient, SCAN_BUDGETS } from '../recording/recorded-client.js'
 import type { CallStart } from '../recording/recorder.js'
 import { LOADING_OPERATIONS } from './loading-operations.js'
 import { type Operation, PLAIN_OPERATIONS } from './plain-operations.js'
@@ -31,7 +31,7 @@ export const INNER_OPERATIONS = [...Object.keys({ ...CHANGES, ...LOADS }), 'set'
  * The facts for changes that are deferred until the transaction ends. An error event doesn't identify its call, so a
  * timeout of 0 exempts their failures from needing a cause.
  */
-const AT_END = { isOrdered: false, budgets: SCAN_BUDGETS, patience: 0 }
+const DEFERRED_FACTS = { isOrdered: false, budgets: SCAN_BUDGETS, patience: 0 }
 
 /** Makes changes inside a transaction, and collects them so that they can be recorded when it ends. */
 class DeferringClient extends RecordedClient {
@@ -51,7 +51,7 @@ class DeferringClient extends RecordedClient {
       // The error ends the transaction. Its earlier changes were already deferred, and this one may have been too, so
       // record them all as failed.
       for (const start of [...this.deferred, ...changes]) {
-        this.recorder.fail(this.outer.begin({ ...start, ...AT_END }), error)
+        this.recorder.fail(this.outer.begin({ ...start, ...DEFERRED_FACTS }), error)
       }
       throw error
     })
@@ -90,7 +90,7 @@ function beginDeferred({ client, sleep }: Actor, starts: readonly CallStart[]): 
   const stopListening = client.cache.on('error', (error) => {
     if (!(error instanceof CacheLoadError || error instanceof CacheSerializationError)) failure ??= error
   })
-  const changes = starts.map((start) => client.begin({ ...start, ...AT_END }))
+  const changes = starts.map((start) => client.begin({ ...start, ...DEFERRED_FACTS }))
   return async (rejection) => {
     // Listeners run after the call that has caused their event.
     await sleep(0)
@@ -112,7 +112,7 @@ export async function databaseTransaction(actor: Actor, step: Step): Promise<voi
   const { client } = actor
   const { cache } = client
   const deferring = new DeferringClient(client)
-  const rollback = new CallerLeft('the transaction is rolled back')
+  const rollback = new CallerAborted('the transaction is rolled back')
   let endChanges = async (): Promise<void> => undefined
   const branch = formOf(step, undefined, step.inside.at(-1))
   let hasFailed = true
@@ -126,7 +126,7 @@ export async function databaseTransaction(actor: Actor, step: Step): Promise<voi
   }
   const body = async (): Promise<void> => {
     for (const inner of step.inside) {
-      if (isAmongOriginals(inner.namespace)) {
+      if (isInOriginalsNamespace(inner.namespace)) {
         const operation = LOADS[inner.operation] ?? CHANGES[inner.operation]!
         await operation({ ...actor, client: client.within(inner.namespace) }, inner)
       } else if (inner.operation in LOADS) {

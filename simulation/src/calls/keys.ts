@@ -17,5 +17,5 @@ export const TAGS = ['red', 'blue'] as const
 /** The root cache, two namespaces, and one nested in the first. */
 export const NAMESPACES = ['', 'n', 'm', 'n/inner'] as const
 /** An `originals` namespace, and one nested in it. */
-export const NAMESPACES_OF_ORIGINALS = [ORIGINALS, `${ORIGINALS}/inner`] as const
-export const ALL_NAMESPACES = [...NAMESPACES, ...NAMESPACES_OF_ORIGINALS] as const
+export const ORIGINALS_NAMESPACES = [ORIGINALS, `${ORIGINALS}/inner`] as const
+export const ALL_NAMESPACES = [...NAMESPACES, ...ORIGINALS_NAMESPACES] as const

@@ -5,8 +5,8 @@ import { findNamespace } from '@mtaio/core/engine'
 import { cacheEvict, cachePut, withCache } from '@mtaio/decorators'
 import { scopes } from '../../../packages/core/src/async/scope.js'
 import type { Call } from '../recording/call.js'
-import { isAmongOriginals } from '../recording/call.js'
-import { CallerLeft, invalidationsOf, SCAN_BUDGETS, writeOf } from '../recording/recorded-client.js'
+import { isInOriginalsNamespace } from '../recording/call.js'
+import { CallerAborted, invalidationsOf, SCAN_BUDGETS, writeOf } from '../recording/recorded-client.js'
 import {
   type LoadScript,
   RecordedLoad,
@@ -21,8 +21,8 @@ import { type Actor, formOf, isValueOf, type Step, valueFor } from './step.js'
 type Reads = Promise<readonly Call[]>
 
 /** The calls that a loader can make to read a child entry. */
-const PARTS = { getOrSet, getOrSetMany, withCache: callCached, get: getPart }
-export const PART_OPERATIONS = Object.keys(PARTS) as (keyof typeof PARTS)[]
+const CHILD_READERS = { getOrSet, getOrSetMany, withCache: callCached, get: getChild }
+export const CHILD_OPERATIONS = Object.keys(CHILD_READERS) as (keyof typeof CHILD_READERS)[]
 
 export const LOADING_OPERATIONS = {
   getOrSet,
@@ -59,7 +59,7 @@ function getOrSetMany(actor: Actor, step: Step): Reads {
   )
 }
 
-async function getPart({ client }: Actor, { key }: Step): Reads {
+async function getChild({ client }: Actor, { key }: Step): Reads {
   let reads: readonly Call[] = []
   await client.record([{ kind: 'read', key }], (calls) => {
     reads = calls
@@ -81,7 +81,7 @@ function loadByCache(actor: Actor, step: Step, keys: readonly string[], call: ()
   if (step.namespace !== '') return getOrSet(actor, step)
   // Don't read a child entry, because the loader may get the child's key in the same batch.
   const script = scriptOf(actor, { ...step, load: { ...step.load, part: undefined } })
-  return new RecordedLoad(actor.client, keys, { ...script, isOfCache: true }, {}).run((load) => {
+  return new RecordedLoad(actor.client, keys, { ...script, usesCacheLoader: true }, {}).run((load) => {
     for (const key of keys) actor.loads.set(key, load)
     return call()
   })
@@ -90,7 +90,7 @@ function loadByCache(actor: Actor, step: Step, keys: readonly string[], call: ()
 function scriptOf(actor: Actor, step: Step): LoadScript {
   const { takes, part, ...script } = step.load
   const work = async (): Reads => {
-    const reads = part && (await PARTS[part.operation as keyof typeof PARTS](actor, part))
+    const reads = part && (await CHILD_READERS[part.operation as keyof typeof CHILD_READERS](actor, part))
     await actor.sleep(takes)
     return reads ?? []
   }
@@ -113,7 +113,7 @@ function optionsOf(actor: Actor, step: Step): GetOrSetOptions {
 
 export function signalOf({ sleep }: Actor, abortsAfter: number): AbortSignal {
   const controller = new AbortController()
-  void sleep(abortsAfter).then(() => controller.abort(new CallerLeft('the caller has left')))
+  void sleep(abortsAfter).then(() => controller.abort(new CallerAborted('the caller has left')))
   return controller.signal
 }
 
@@ -132,7 +132,7 @@ function cachedFunction({ client }: Actor, step: Step, load?: ScriptedLoad, isUs
   const { tags, ...options } = step.cached
   const decorate = withCache(client.cache, {
     ...options,
-    ...addressOf(step),
+    ...keyOptionsOf(step),
     tags: tags && (() => tags),
     when: () => isUsed,
     unless: (result) => load !== undefined && step.load.outcome === 'noStore' && isValueOf(step, result),
@@ -152,12 +152,12 @@ function put(actor: Actor, step: Step): Promise<void> {
   const write = { ...writeOf(key, value, storing), staleFor }
   // Wrap the reader first, because `cachePut` uses the options of the matching `withCache` function in its process.
   cachedFunction(actor, step)
-  const save = cachePut(client.cache, { ...addressOf(step), ttl, tags: () => tags })
+  const save = cachePut(client.cache, { ...keyOptionsOf(step), ttl, tags: () => tags })
   const removal = removalOf(actor, step)
   // With `inheritTags`, the old entry's tags decide whether `cachePut` stores or deletes, and the history doesn't know
   // them. In an `originals` namespace, a failed call may therefore have been a write, which doesn't queue a delete.
-  const perhaps = { ...removal, isQueued: !isAmongOriginals(step.namespace) }
-  const changes = hasRow ? [write, ...(client.traits.inheritsTags ? [perhaps] : [])] : [removal]
+  const possibleRemoval = { ...removal, isQueued: !isInOriginalsNamespace(step.namespace) }
+  const changes = hasRow ? [write, ...(client.traits.inheritsTags ? [possibleRemoval] : [])] : [removal]
   const starts = changes.map((start) => ({ ...start, isOrdered: false, budgets: 3 }))
   return client.record(starts, () => save(async (_id: string) => (hasRow ? value : undefined))(idOf(step)))
 }
@@ -165,14 +165,17 @@ function put(actor: Actor, step: Step): Promise<void> {
 function evict(actor: Actor, step: Step): Promise<void> {
   const { client } = actor
   const { tags } = step
-  const { namespace } = addressOf(step)
-  const ofKey = removalOf(actor, step)
+  const { namespace } = keyOptionsOf(step)
+  const keyRemoval = removalOf(actor, step)
   const [options, starts] = formOf<[object, CallStart[]]>(
     step,
-    [addressOf(step), [ofKey]],
+    [keyOptionsOf(step), [keyRemoval]],
     [{ tags: () => tags }, invalidationsOf(tags)],
-    [{ ...addressOf(step), tags: () => tags }, [ofKey, ...invalidationsOf(tags)]],
-    [{ namespace, all: true }, [{ kind: 'clear', prefix: `${namespace}:`, reachesPages: client.traits.inheritsTags }]],
+    [{ ...keyOptionsOf(step), tags: () => tags }, [keyRemoval, ...invalidationsOf(tags)]],
+    [
+      { namespace, all: true },
+      [{ kind: 'clear', prefix: `${namespace}:`, affectsParents: client.traits.inheritsTags }],
+    ],
   )
   const remove = cacheEvict(client.cache, options)(async (_id: string) => undefined)
   return client.record(
@@ -183,13 +186,13 @@ function evict(actor: Actor, step: Step): Promise<void> {
 
 /** A decorator's removal of the step's key. */
 function removalOf({ client }: Actor, { key }: Step): CallStart {
-  const reachesPages = client.traits.inheritsTags
+  const affectsParents = client.traits.inheritsTags
   // Invalidating the parent entries is a second operation, with its own timeout.
-  return { kind: 'delete', key, reachesPages, budgets: reachesPages ? 2 : 1 }
+  return { kind: 'delete', key, affectsParents, budgets: affectsParents ? 2 : 1 }
 }
 
 /** Returns the decorator options that produce the step's key. */
-function addressOf({ key }: Step): { namespace: string; key: (id: string) => string } {
+function keyOptionsOf({ key }: Step): { namespace: string; key: (id: string) => string } {
   return { namespace: key.slice(0, key.indexOf(':')), key: (id) => id }
 }
 

@@ -18,7 +18,7 @@ const NAMESPACE = 'session'
  * The facts for `SessionStore` calls. A save waits for earlier saves, and is retried if other clients save the same
  * session, so it may take many timeouts.
  */
-const OF_STORE = { isOrdered: false, budgets: 40 }
+const SESSION_CALL_FACTS = { isOrdered: false, budgets: 40 }
 
 export class Sessions {
   readonly #client: RecordedClient
@@ -60,7 +60,7 @@ export class Sessions {
   /** Resolves to `null` if there is no session, and to `undefined` if the read has failed. */
   async #read(key: string, isFinal = false): Promise<Session | null | undefined> {
     let session: Session | null | undefined
-    await this.#client.record([{ kind: 'read', key, isFinal, ...OF_STORE }], async () => {
+    await this.#client.record([{ kind: 'read', key, isFinal, ...SESSION_CALL_FACTS }], async () => {
       session = await promisify<Session | null>((done) => this.#store.get(key, done))()
       return session?.value
     })
@@ -74,6 +74,6 @@ export class Sessions {
   }
 
   #change(start: CallStart, call: (done: (error?: unknown) => void) => void): Promise<void> {
-    return this.#client.record([{ ...start, ...OF_STORE }], () => promisify(call)())
+    return this.#client.record([{ ...start, ...SESSION_CALL_FACTS }], () => promisify(call)())
   }
 }

@@ -42,9 +42,9 @@ import {
 /** How long stale values may still be read after a failure ends, in ms. */
 const GRACE = 5000
 /** How long a client must keep making calls to bring all servers up to date, in seconds. */
-const SETTLING = 12
+const SETTLING_SECONDS = 12
 /** A failed change is retried later, and may then remove values written up to this long after it, in ms. */
-const FAILURE_REACH = 11_000
+const CLEANUP_WINDOW = 11_000
 /** More events than this mean an endless loop. */
 const MAX_EVENTS = 300_000
 
@@ -62,7 +62,7 @@ export class DaysRun implements Run {
   readonly #started: Member[] = []
   /** The indexes of the servers that a new process is configured with. */
   #list: readonly number[]
-  #staying: Member | undefined
+  #application: Member | undefined
   #fault: PhaseFault | undefined
   #healedAt = Number.NEGATIVE_INFINITY
   /** The time of the most recent failed call, in ms. */
@@ -73,9 +73,9 @@ export class DaysRun implements Run {
    * those failures.
    */
   readonly #failed = new Set<number>()
-  readonly #writtenInTrouble = new Set<string>()
+  readonly #writtenWhileUnhealthy = new Set<string>()
   /** For each client, the servers that have failed during its life. */
-  readonly #witnessed = new Map<Member, Set<number>>()
+  readonly #failuresSeen = new Map<Member, Set<number>>()
 
   constructor(
     readonly seed: number,
@@ -117,13 +117,13 @@ export class DaysRun implements Run {
     return Number(this.scenario.settings.replicationFactor ?? 1)
   }
 
-  get #isInHealth(): boolean {
+  get #isHealthy(): boolean {
     return this.#fault === undefined && this.time.now >= this.#healedAt + GRACE
   }
 
   async #play(phases: readonly Phase[], maintenance: Maintenance | undefined): Promise<void> {
     for (const [number, { fault: drawn, visits, settles, pause }] of phases.entries()) {
-      const fault = drawn && this.#amongListed(drawn)
+      const fault = drawn && this.#mapToListedServers(drawn)
       if (fault !== undefined) await this.#beginAndWait(fault)
       for (const visit of visits) {
         await this.#visit(visit)
@@ -134,12 +134,12 @@ export class DaysRun implements Run {
       if (number === maintenance?.after) await this.#maintain(maintenance)
       // Near caches and SQLite caches have periodic timers, which would fire too often during a long pause.
       const hasTimers = this.scenario.settings.nearCache || this.scenario.store === 'file'
-      if (hasTimers && pause > 6 * MINUTE) await this.#dismiss('closes')
+      if (hasTimers && pause > 6 * MINUTE) await this.#stopApplication('closes')
       await this.#sleep(pause)
     }
     await this.#sleep(GRACE)
-    if (this.#staying !== undefined) await this.#visit({ calls: READ_ALL, end: 'stays' })
-    await this.#dismiss('closes')
+    if (this.#application !== undefined) await this.#visit({ calls: READ_ALL, end: 'stays' })
+    await this.#stopApplication('closes')
     await this.#sleep(INVALIDATION_TTL + MINUTE)
     await this.#visit({ calls: maintenance ? [...READ_ALL, ...READ_BYSTANDERS] : READ_ALL, end: 'closes' })
   }
@@ -150,16 +150,16 @@ export class DaysRun implements Run {
     // Let the entries age, because some staleness checks exempt recent records.
     await this.#sleep(MINUTE)
     for (const step of steps) await ('list' in step ? this.#resize(step) : this.#restart(step))
-    await this.#dismiss('closes')
+    await this.#stopApplication('closes')
   }
 
   async #restart({ fault, job, resync }: Restart): Promise<void> {
-    await (resync === 'the application runs' ? this.#runApplication(1) : this.#dismiss('closes'))
+    await (resync === 'the application runs' ? this.#runApplication(1) : this.#stopApplication('closes'))
     await this.#beginAndWait(fault)
     await this.#visit(job)
     await this.#sleep(fault.lasts)
     this.#end(fault)
-    await (resync === 'a script repairs' ? this.#runRepairScript() : this.#runApplication(SETTLING))
+    await (resync === 'a script repairs' ? this.#runRepairScript() : this.#runApplication(SETTLING_SECONDS))
     this.#expectAllCopies()
   }
 
@@ -181,7 +181,7 @@ export class DaysRun implements Run {
   }
 
   /** Maps a failure, which was generated for the initial servers, to the current server list. */
-  #amongListed(fault: PhaseFault): PhaseFault {
+  #mapToListedServers(fault: PhaseFault): PhaseFault {
     return { ...fault, servers: [...new Set(fault.servers.map((number) => this.#list[number % this.#list.length]!))] }
   }
 
@@ -199,8 +199,8 @@ export class DaysRun implements Run {
     this.trace?.note(`${fault.servers.map((number) => `n${number + 1}`).join(' and ')} ${fault.kind}`)
     for (const number of fault.servers) this.#failed.add(number)
     // Until a missed write is repaired, only the other servers have it, so a second failure may lose it.
-    if (this.#failed.size > 1) this.#ledger.mayLose((key) => this.#writtenInTrouble.has(key))
-    if (this.#staying !== undefined) this.#witness(this.#staying)
+    if (this.#failed.size > 1) this.#ledger.mayLose((key) => this.#writtenWhileUnhealthy.has(key))
+    if (this.#application !== undefined) this.#noteFailuresSeen(this.#application)
     if (deployment instanceof SharedFile) return deployment.takeLock()
     for (const node of fault.servers.map((number) => deployment.nodes[number]!)) {
       if (fault.kind === 'restarts from a snapshot') node.takeSnapshot()
@@ -219,7 +219,7 @@ export class DaysRun implements Run {
       if (kind === 'restarts empty') node.restartEmpty()
       else node.restartFromSnapshot()
       // Until the server is resynced, another server's failure can lose any entry.
-      for (const key of [...KEYS, COUNTER, ...BYSTANDERS]) this.#writtenInTrouble.add(key)
+      for (const key of [...KEYS, COUNTER, ...BYSTANDERS]) this.#writtenWhileUnhealthy.add(key)
     }
     deployment.heal()
     this.#fault = undefined
@@ -230,20 +230,20 @@ export class DaysRun implements Run {
    * Records the failures during a client's lifetime. If it may have missed all replicas of a key and then exits, it
    * can't tell other clients which entries are still valid, so any miss is allowed.
    */
-  #witness(member: Member): void {
-    const servers = new Set([...(this.#witnessed.get(member) ?? []), ...(this.#fault?.servers ?? [])])
-    this.#witnessed.set(member, servers)
+  #noteFailuresSeen(member: Member): void {
+    const servers = new Set([...(this.#failuresSeen.get(member) ?? []), ...(this.#fault?.servers ?? [])])
+    this.#failuresSeen.set(member, servers)
     if (this.#mayHaveMissedAll(member)) this.#ledger.mayLose()
   }
 
   #mayHaveMissedAll(member: Member): boolean {
-    return Number(this.scenario.store) > 1 && this.#witnessed.get(member)!.size >= this.#copies
+    return Number(this.scenario.store) > 1 && this.#failuresSeen.get(member)!.size >= this.#copies
   }
 
   async #settle(): Promise<void> {
-    await this.#runApplication(SETTLING)
-    await this.#repair(this.#staying!)
-    await this.#dismiss('closes')
+    await this.#runApplication(SETTLING_SECONDS)
+    await this.#repair(this.#application!)
+    await this.#stopApplication('closes')
     this.#expectAllCopies()
   }
 
@@ -269,15 +269,15 @@ export class DaysRun implements Run {
 
   /** From now on, no earlier fault excuses a miss. */
   #expectAllCopies(): void {
-    if (this.#staying !== undefined) this.#witnessed.set(this.#staying, new Set())
+    if (this.#application !== undefined) this.#failuresSeen.set(this.#application, new Set())
     this.#failed.clear()
-    this.#writtenInTrouble.clear()
+    this.#writtenWhileUnhealthy.clear()
   }
 
   async #visit({ calls, end }: Visit): Promise<void> {
-    const member = (end === 'stays' && this.#staying) || this.#start()
-    if (end === 'stays') this.#staying = member
-    this.#witness(member)
+    const member = (end === 'stays' && this.#application) || this.#start()
+    if (end === 'stays') this.#application = member
+    this.#noteFailuresSeen(member)
     for (const call of calls) await this.#make(member, call)
     if (end !== 'stays') await this.#exit(member, end)
   }
@@ -288,9 +288,9 @@ export class DaysRun implements Run {
     return member
   }
 
-  async #dismiss(how: 'closes' | 'dies'): Promise<void> {
-    if (this.#staying !== undefined) await this.#exit(this.#staying, how)
-    this.#staying = undefined
+  async #stopApplication(how: 'closes' | 'dies'): Promise<void> {
+    if (this.#application !== undefined) await this.#exit(this.#application, how)
+    this.#application = undefined
   }
 
   async #exit({ name, cache, process }: Member, how: 'closes' | 'dies'): Promise<void> {
@@ -302,7 +302,7 @@ export class DaysRun implements Run {
   async #make(member: Member, call: Call): Promise<void> {
     // The last change of another client may not have reached a near cache yet.
     if (this.scenario.settings.nearCache) await this.#sleep(MAX_STALENESS + 100)
-    const isInHealth = this.#isInHealth
+    const isHealthy = this.#isHealthy
     // Each increment adds a different power of two, so a sum's bits show which increments it includes.
     const value = call.kind === 'increment' ? 2 ** this.#increments++ : `v${this.calls}`
     this.calls++
@@ -310,26 +310,26 @@ export class DaysRun implements Run {
     try {
       const result = await send(member, call, value)
       this.trace?.note(`${member.name} gets    ${result}`)
-      if (call.kind === 'increment') this.#judge(COUNTER, Number(result) - Number(value) || undefined, isInHealth)
+      if (call.kind === 'increment') this.#checkRead(COUNTER, Number(result) - Number(value) || undefined, isHealthy)
       else if (call.kind === 'get' || call.kind === 'take' || call.kind === 'getOrSet') {
-        this.#judge(call.key, result === value ? undefined : result, isInHealth)
+        this.#checkRead(call.key, result === value ? undefined : result, isHealthy)
       }
-      this.#record(member, call, value, result, { isAcknowledged: true, isInHealth })
+      this.#record(member, call, value, result, { isAcknowledged: true, isHealthy })
     } catch (error) {
       this.trace?.note(`${member.name} fails   ${error}`)
       if (!(error instanceof CacheError)) this.violations.push(broken('error', String(error)))
-      else if (isInHealth) this.violations.push(broken('needless-failure', `${call.kind} fails: ${error}`))
+      else if (isHealthy) this.violations.push(broken('needless-failure', `${call.kind} fails: ${error}`))
       this.#failedAt = this.time.now
-      this.#record(member, call, value, undefined, { isAcknowledged: false, isInHealth })
+      this.#record(member, call, value, undefined, { isAcknowledged: false, isHealthy })
     }
   }
 
-  #judge(key: string, value: unknown, isInHealth: boolean): void {
+  #checkRead(key: string, value: unknown, isHealthy: boolean): void {
     const { quorum, readQuorum } = this.scenario.settings
     // Counters are exempt, because an increment only needs one replica.
     const isAlwaysFresh = quorum === 'strict' && readQuorum === 2 && key !== COUNTER
-    const mustBeFresh = isInHealth || isAlwaysFresh
-    const violation = this.#ledger.judge(key, value, { now: this.time.now, mustBeFresh, mustHit: isInHealth })
+    const mustBeFresh = isHealthy || isAlwaysFresh
+    const violation = this.#ledger.checkRead(key, value, { now: this.time.now, mustBeFresh, mustHit: isHealthy })
     if (violation !== undefined) this.violations.push(violation)
   }
 
@@ -350,20 +350,20 @@ export class DaysRun implements Run {
           ledger.loaded(COUNTER, counterOf(Number(sum) + Number(value)))
     } else if ('ttl' in call && (call.kind === 'set' || result === value)) {
       const entry = { value, tag: call.tag, expiresAt: now + call.ttl }
-      if (!outcome.isInHealth) this.#writtenInTrouble.add(call.key)
+      if (!outcome.isHealthy) this.#writtenWhileUnhealthy.add(call.key)
       // A forced load returns its value even if it wasn't stored, so it only counts as acknowledged if a replica was
       // available.
       const hasCopyUp = this.#copies > (this.#fault?.servers.length ?? 0) && this.scenario.settings.quorum !== 'strict'
       if (call.kind === 'getOrSet') ledger.loaded(call.key, entry)
       else if (call.kind === 'set') ledger.wrote(call.key, entry, outcome, this.#mustKeep(member, outcome))
-      else ledger.wrote(call.key, entry, { ...outcome, isAcknowledged: outcome.isInHealth || hasCopyUp }, false)
+      else ledger.wrote(call.key, entry, { ...outcome, isAcknowledged: outcome.isHealthy || hasCopyUp }, false)
     }
   }
 
   /** Whether a value that this client has just set must survive. */
-  #mustKeep(member: Member, { isInHealth }: Outcome): boolean {
-    if (this.#mayHaveMissedAll(member) || this.time.now < this.#failedAt + FAILURE_REACH) return false
-    return isInHealth || (this.#failed.size <= 1 && this.#copies > 1)
+  #mustKeep(member: Member, { isHealthy }: Outcome): boolean {
+    if (this.#mayHaveMissedAll(member) || this.time.now < this.#failedAt + CLEANUP_WINDOW) return false
+    return isHealthy || (this.#failed.size <= 1 && this.#copies > 1)
   }
 
   #sleep(ms: number): Promise<void> {

@@ -14,7 +14,7 @@ export interface Entry {
 export interface Outcome {
   readonly isAcknowledged: boolean
   /** Whether all servers had been healthy for five seconds. Such a change must also hold during later failures. */
-  readonly isInHealth: boolean
+  readonly isHealthy: boolean
 }
 
 interface Written extends Entry {
@@ -48,11 +48,11 @@ export class Ledger {
     return (this.#written.get(key) ?? []).map(({ value }) => value)
   }
 
-  removed(concerns: (key: string, entry: Entry) => boolean, { isAcknowledged, isInHealth }: Outcome): void {
+  removed(concerns: (key: string, entry: Entry) => boolean, { isAcknowledged, isHealthy }: Outcome): void {
     for (const [key, entries] of this.#written) {
       for (const entry of entries.filter((each) => concerns(key, each))) {
         this.#kept.delete(key)
-        if (isAcknowledged && entry.replaced !== 'in health') entry.replaced = isInHealth ? 'in health' : 'in trouble'
+        if (isAcknowledged && entry.replaced !== 'in health') entry.replaced = isHealthy ? 'in health' : 'in trouble'
       }
     }
   }
@@ -68,7 +68,7 @@ export class Ledger {
    * @param mustBeFresh - False during and just after a failure, if the settings allow stale values then.
    * @param mustHit - Whether the servers that have the entry are reachable.
    */
-  judge(
+  checkRead(
     key: string,
     value: unknown,
     { now, mustBeFresh, mustHit }: { now: number; mustBeFresh: boolean; mustHit: boolean },

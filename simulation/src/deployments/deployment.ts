@@ -1,6 +1,6 @@
 /** The common interface for a history's backend (servers, SQLite, or memory) and the failures that it can have. */
 import type { Cache } from '@mtaio/core'
-import type { TroubleKind } from '../recording/trouble.js'
+import type { DisruptionKind } from '../recording/disruptions.js'
 import type { Settings } from './client.js'
 import type { Process } from './process.js'
 
@@ -21,7 +21,7 @@ export interface Members {
 }
 
 export interface Effect {
-  readonly kind: TroubleKind
+  readonly kind: DisruptionKind
   /** When the effect ends, in ms. */
   readonly until: number
   /** The index of the only affected client. @defaultValue all */
@@ -34,7 +34,7 @@ export interface Fault {
   /** When the fault happens, in ms. */
   readonly at: number
   readonly says: string
-  readonly isTrouble: boolean
+  readonly isFailure: boolean
   /** How the fault affects callers. @defaultValue none */
   readonly effects?: readonly Effect[] | undefined
   apply(members: Members): void

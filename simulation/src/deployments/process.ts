@@ -41,7 +41,7 @@ export class Process {
    * Resumes the process, like SIGCONT, and runs the queued events in order, one per turn. Returns how long it was
    * stopped, in ms.
    */
-  goOn(): number {
+  resume(): number {
     const stopped = this.stoppedFor
     if (this.state === 'stopped') this.state = 'running'
     for (const step of this.held.splice(0)) this.time.schedule(() => this.run(step), 0)

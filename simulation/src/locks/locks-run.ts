@@ -9,8 +9,8 @@ import { CacheError } from '@mtaio/exceptions'
 import type { Deployment, Fault, Member, Members } from '../deployments/deployment.js'
 import { SharedFile } from '../deployments/file.js'
 import { Servers } from '../deployments/servers.js'
+import { type Disruption, overlaps, RECOVERY } from '../recording/disruptions.js'
 import { OPERATION_TIMEOUT } from '../recording/recorder.js'
-import { meets, RECOVERY, type Trouble } from '../recording/trouble.js'
 import { broken, type Violation } from '../rules/violation.js'
 import type { Run, RunOptions } from '../run.js'
 import type { Scenario } from '../scenarios.js'
@@ -50,7 +50,7 @@ const LOCKS: readonly LockName[] = [
 /** The short TTL needs renewals during a history, and the long one outlasts it. */
 const TTLS = [6000, 600_000, 600_000]
 /** A release that's in flight when the failures end may fail once more. */
-const SOON = RECOVERY + OPERATION_TIMEOUT
+const RELEASE_WAIT = RECOVERY + OPERATION_TIMEOUT
 /** The time that calls have to finish after the last failure, in ms. */
 const MAX_WAIT = 60_000
 /** More events mean an endless loop. */
@@ -69,7 +69,7 @@ export class LocksRun implements Run, Members {
   /** The clients that have died or closed their caches. */
   readonly #gone = new Set<Member>()
   readonly #calls: LockCall[] = []
-  readonly #troubles: Trouble[] = []
+  readonly #disruptions: Disruption[] = []
 
   constructor(
     readonly seed: number,
@@ -94,9 +94,9 @@ export class LocksRun implements Run, Members {
     }
     // Retry queue overflows target the namespaces that contain the locks, and must not remove any lock.
     const faults = this.deployment.drawFaults(clients, span, ['', 'n'])
-    for (const fault of faults) if (!fault.isTrouble || happens()) time.schedule(() => this.#happen(fault), fault.at)
+    for (const fault of faults) if (!fault.isFailure || happens()) time.schedule(() => this.#inject(fault), fault.at)
     const last = Math.max(span, ...faults.map(({ at }) => at))
-    if (this.deployment.isUnreliable) this.#troubles.push({ kind: 'outage', from: 0, until: last + RECOVERY })
+    if (this.deployment.isUnreliable) this.#disruptions.push({ kind: 'outage', from: 0, until: last + RECOVERY })
     time.schedule(() => void this.#conclude(locks), last)
   }
 
@@ -123,7 +123,7 @@ export class LocksRun implements Run, Members {
   }
 
   resume(place: number): void {
-    this.at(place).process.goOn()
+    this.at(place).process.resume()
   }
 
   #start(place: number): void {
@@ -131,12 +131,12 @@ export class LocksRun implements Run, Members {
     this.#clients[place] = this.deployment.start(name, this.scenario.settings)
   }
 
-  #happen(fault: Fault): void {
+  #inject(fault: Fault): void {
     this.trace?.note(fault.says)
-    if (fault.isTrouble) this.faults++
+    if (fault.isFailure) this.faults++
     for (const { kind, until, namespace } of fault.effects ?? []) {
       if (namespace === undefined)
-        this.#troubles.push({ kind, from: fault.at, until: kind === 'loss' ? until : until + RECOVERY })
+        this.#disruptions.push({ kind, from: fault.at, until: kind === 'loss' ? until : until + RECOVERY })
     }
     fault.apply(this)
   }
@@ -153,7 +153,7 @@ export class LocksRun implements Run, Members {
     if (abortsAfter !== undefined) clock.setTimer(() => controller.abort(ABORTED), abortsAfter)
     const work = async ({ signal }: LockContext): Promise<void> => {
       this.trace?.note(`${name} holds the lock`)
-      this.#checkAlone(call)
+      this.#checkSingleHolder(call)
       call.heldSince = this.time.now
       await new Promise<void>((resolve) => clock.setTimer(resolve, takes))
       call.heldSince = undefined
@@ -171,7 +171,7 @@ export class LocksRun implements Run, Members {
     call.isOver = true
   }
 
-  #checkAlone({ name, lock }: LockCall): void {
+  #checkSingleHolder({ name, lock }: LockCall): void {
     for (const other of this.#calls) {
       if (other.lock !== lock || other.heldSince === undefined || this.#mayHaveLost(other)) continue
       this.violations.push(broken('two-holders', `${name} gets ${nameOf(lock)} while ${other.name} holds it`))
@@ -181,16 +181,16 @@ export class LocksRun implements Run, Members {
   /** The guide allows a second holder after an eviction, and if the first could not renew its lock until the lock expired. */
   #mayHaveLost({ member, startedAt, ttl }: LockCall): boolean {
     const { now } = this.time
-    const met = this.#troubles.filter((trouble) => meets([trouble], { startedAt, endedAt: now }))
-    if (met.some(({ kind }) => kind === 'loss')) return true
-    return (met.length > 0 || this.#gone.has(member)) && now >= startedAt + ttl - this.deployment.skew
+    const overlapping = this.#disruptions.filter((disruption) => overlaps([disruption], { startedAt, endedAt: now }))
+    if (overlapping.some(({ kind }) => kind === 'loss')) return true
+    return (overlapping.length > 0 || this.#gone.has(member)) && now >= startedAt + ttl - this.deployment.skew
   }
 
   async #conclude(locks: readonly LockName[]): Promise<void> {
     this.trace?.note('all faults have ended')
     this.deployment.heal()
     for (const place of this.#clients.keys()) this.resume(place)
-    await this.#sleep(SOON)
+    await this.#sleep(RELEASE_WAIT)
     await Promise.all(locks.map((lock) => this.#checkFreed(lock)))
     if (this.scenario.store === 'file') await Promise.all(this.#clients.map(({ cache }) => cache.close()))
     this.#finish()

@@ -4,8 +4,8 @@
  */
 
 /** This many base-4 digits leave twelve bits of a safe integer for the values that `set` writes. */
-export const MOST_INCREMENTS = 20
-const ABOVE_DIGITS = 4 ** MOST_INCREMENTS
+export const MAX_INCREMENTS = 20
+const ABOVE_DIGITS = 4 ** MAX_INCREMENTS
 
 /** Returns the amount for a history's increment, given its zero-based index. */
 export function amountOf(place: number): number {

@@ -2,7 +2,7 @@
  * Checks that a call takes effect at most once, even if its response is lost, and never before its client's earlier
  * calls.
  */
-import { type Call, describeCall, hasSaid, SOME_VALUE } from '../recording/call.js'
+import { type Call, describeCall, hasResultOrEffect, SOME_VALUE } from '../recording/call.js'
 import { baseIn, timesIn } from '../recording/sums.js'
 import { broken, type Violation } from './violation.js'
 
@@ -11,7 +11,9 @@ export function repeatedIncrements(calls: readonly Call[]): Violation[] {
   return calls.flatMap((increment) => {
     const { key, amount } = increment
     if (amount === undefined) return []
-    const sums = calls.filter((call) => call.key === key && hasSaid(call) && timesIn(call.value ?? '', amount) > 0)
+    const sums = calls.filter(
+      (call) => call.key === key && hasResultOrEffect(call) && timesIn(call.value ?? '', amount) > 0,
+    )
     const again = sums.find(({ value }) => timesIn(value!, amount) > 1 || baseIn(value!) !== baseIn(sums[0]!.value!))
     if (again === undefined) return []
     return [broken('repeated', `${describeCall(again)}: ${describeCall(increment)} has added ${amount} more than once`)]
@@ -24,7 +26,8 @@ export function repeatedIncrements(calls: readonly Call[]): Violation[] {
  */
 export function overtakenCalls(calls: readonly Call[]): Violation[] {
   return calls.flatMap((read) => {
-    if (!read.isAtomic || !read.isOrdered || !hasSaid(read) || (read.value ?? SOME_VALUE) === SOME_VALUE) return []
+    if (!read.isAtomic || !read.isOrdered || !hasResultOrEffect(read) || (read.value ?? SOME_VALUE) === SOME_VALUE)
+      return []
     const source = calls.find(({ kind, key, value }) => kind === 'write' && key === read.key && value === read.value)
     if (source?.client !== read.client || !source.isOrdered || source.start < read.start) return []
     return [broken('overtaken', `${describeCall(read)} took effect after ${describeCall(source)}`)]
