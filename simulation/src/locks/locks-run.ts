@@ -1,7 +1,7 @@
 /**
  * A history in which clients compete for locks during failures. It checks two rules:
  *
- * 1. A lock has at most one holder, except where the locking guide allows two.
+ * 1. A lock has at most one holder, except where the manual allows two.
  * 2. Soon after the last failure, every unused lock is free, unless a client that used it has died or closed.
  */
 import { type Cache, type LockContext, withLock } from '@mtaio/core'
@@ -178,7 +178,7 @@ export class LocksRun implements Run, Members {
     }
   }
 
-  /** The guide allows a second holder after an eviction, and if the first could not renew its lock until the lock expired. */
+  /** The manual allows a second holder after an eviction, and if the first could not renew its lock until the lock expired. */
   #mayHaveLost({ member, startedAt, ttl }: LockCall): boolean {
     const { now } = this.time
     const overlapping = this.#disruptions.filter((disruption) => overlaps([disruption], { startedAt, endedAt: now }))
