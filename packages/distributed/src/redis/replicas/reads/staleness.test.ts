@@ -5,7 +5,7 @@ import { ScriptedNodes } from '../../../../test-support/scripted-nodes.js'
 import { DELETION, encodeRecord, STAMPS_AT } from '../../format/envelope.js'
 import { KeySpace } from '../../format/keys.js'
 import { encodeMarker } from '../../format/marker.js'
-import { instantOf, NO_VERSION, putWord, successorOf, type Version } from '../../format/version.js'
+import { instantOf, makeVersion, NO_VERSION, putWord, successorOf, type Version } from '../../format/version.js'
 import { readAllReplicas } from './quorum-read.js'
 
 const HOUR = 3_600_000
@@ -13,6 +13,15 @@ const space = new KeySpace('c')
 const [ROOT, KEY] = [space.markers[0]!, space.keyOf('k')]
 const STORED = at(-2 * HOUR)
 const CLEARED = at(-3 * HOUR)
+/** A note about a third server, left by a client that has exited. */
+const ABANDONED = {
+  writer: 3,
+  at: NOW,
+  servers: ['c'],
+  since: NOW - 5 * HOUR,
+  until: NOW - 4 * HOUR,
+  isAbandoned: true,
+}
 
 const committed = (version: Version): Version => successorOf(version, 0.5, 'commit')
 const loaded = (version: Version): Version => successorOf(version, 0.5, 'fill')
@@ -29,7 +38,7 @@ async function stateOf(records: Record<'a' | 'b', Uint8Array | undefined>, clear
   const marker = encodeMarker(markerWith({ invalidated: instantOf(cleared), deleted: instantOf(cleared) }))
   const found = readAllReplicas(replicas, space, 'k', replicas.call())
   const reads = await nodes.take('MGET')
-  replicas.notes.standing = [{ writer: 2, at: NOW, servers: ['a'], since: NOW - HOUR, until: NOW + 2000 }]
+  replicas.notes.standing = [{ writer: 2, at: NOW, servers: ['a'], since: NOW - HOUR, until: NOW + 2000 }, ABANDONED]
   for (const { node, command, onReply } of reads) {
     const keys = { [ROOT]: marker, [KEY]: records[node as 'a' | 'b'] }
     onReply(command.slice(1).map((key) => keys[key as string] ?? null))
@@ -58,3 +67,8 @@ it.each([
     expect(await stateOf({ a: valueAt(committed(loaded(start))), b: valueAt(loaded(start)) }, start)).toBe('unvouched')
   },
 )
+
+it("distrusts a commit to a loaded value if the other replica has a load that also started from an exited client's note", async () => {
+  const start = makeVersion(ABANDONED.until + 1, 0, 0)
+  expect(await stateOf({ a: valueAt(committed(loaded(start))), b: valueAt(loaded(start)) })).toBe('unvouched')
+})
