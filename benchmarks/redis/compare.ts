@@ -3,10 +3,10 @@
  */
 import { mkdir } from 'node:fs/promises'
 import { join } from 'node:path'
-import { spreadOf } from '../measure/ratios.js'
 import { Deployment } from './deployment.js'
-import type { Cell, Measurement } from './results.js'
+import type { Cell } from './results.js'
 import type { Contender, Suite } from './suites.js'
+import { type Sample, summarize } from './summarize.js'
 import type { Shape } from './values.js'
 import type { Operation } from './workload.js'
 
@@ -16,27 +16,31 @@ export interface Method {
   readonly processes: number
   /** The length of a slice. */
   readonly ms: number
-  /** How long the warm-up of one contender at one concurrency may take. */
-  readonly warmUpMs: number
+  /** Cuts short the warm-up of each contender at each concurrency. By default, a warm-up makes all of its calls. */
+  readonly warmUpMs?: number | undefined
   readonly shape: Shape
   /** Where CPU profiles are written, if at all. */
   readonly profileFolder?: string | undefined
 }
 
-/**
- * CPU time per call falls for the first 4,000 to 5,000 calls, while V8 compiles. Each further concurrency runs mostly the same code,
- * and needs fewer calls. Values of this size have all field types.
- */
-const WARM_UP = { calls: 6000, furtherCalls: 2000, size: 2000 }
-/** JSON, in which the processes get their calls, has no `Infinity`. */
-const ANY_NUMBER_OF_CALLS = Number.MAX_SAFE_INTEGER
+/** V8 is still compiling after 8,000 calls, and single calls take other paths than batches. Values of this size have all field types. */
+const WARM_UP = { calls: 12_000, size: 2000 }
+/** The processes get their arguments as JSON, which has no `Infinity`. */
+const UNLIMITED = Number.MAX_SAFE_INTEGER
 
 type Load = Omit<Cell, 'contenders'>
-/** Of one slice. */
-type Sample = Omit<Measurement, 'ratio' | 'q1' | 'q3'>
+type Comparison = [Operation, readonly Contender[]]
+/** A slice ends when it reaches either limit. */
+type SliceLimits = { readonly ms: number; readonly calls: number }
 
-export async function measureSuite(suite: Suite, method: Method): Promise<Cell[]> {
-  const comparisons = Object.entries(suite.comparisons) as [Operation, readonly Contender[]][]
+export function measureSuite(suite: Suite, method: Method): Promise<Cell[]> {
+  return suite.firstCalls === undefined
+    ? measureAfterWarmUp(suite, method)
+    : measureFirstCalls(suite, suite.firstCalls, method)
+}
+
+async function measureAfterWarmUp(suite: Suite, method: Method): Promise<Cell[]> {
+  const comparisons = Object.entries(suite.comparisons) as Comparison[]
   const everyone = comparisons.flatMap(([, contenders]) => contenders)
   const clients = everyone.map(({ client }) => client)
   await using deployment = await Deployment.start(suite.servers, clients, method.shape, method.processes)
@@ -44,8 +48,8 @@ export async function measureSuite(suite: Suite, method: Method): Promise<Cell[]
   // All operations are warmed up first: an application uses several, so V8 cannot specialize its code for one.
   for (const contender of everyone) {
     await prepare(deployment, contender, WARM_UP.size)
-    for (const [index, inFlight] of suite.inFlight.toReversed().entries()) {
-      await warmUp(deployment, contender, inFlight, method.warmUpMs, index === 0 ? WARM_UP.calls : WARM_UP.furtherCalls)
+    for (const inFlight of suite.inFlight.toReversed()) {
+      await warmUp(deployment, contender, inFlight, { ms: method.warmUpMs ?? UNLIMITED, calls: WARM_UP.calls })
     }
   }
   const cells: Cell[] = []
@@ -54,8 +58,29 @@ export async function measureSuite(suite: Suite, method: Method): Promise<Cell[]
     for (const size of suite.sizes) {
       for (const each of contenders) await prepare(deployment, each, size)
       for (const inFlight of suite.inFlight) {
-        cells.push(await measureCell(deployment, contenders, { operation, size, inFlight }, method))
+        const limits = { ms: method.ms, calls: UNLIMITED }
+        // The first slice with another size or concurrency adapts buffers and the heap, and doesn't count.
+        for (const each of contenders) await warmUp(deployment, each, inFlight, limits)
+        cells.push(await measureCell(deployment, contenders, { operation, size, inFlight }, limits, method))
       }
+    }
+  }
+  return cells
+}
+
+/** Each cell gets new processes, and each process runs only one slice. */
+async function measureFirstCalls(suite: Suite, calls: number, method: Method): Promise<Cell[]> {
+  const cells: Cell[] = []
+  const oneRoundEach = { ...method, rounds: method.processes }
+  for (const [operation, contenders] of Object.entries(suite.comparisons) as Comparison[]) {
+    console.error(`${suite.title}: ${operation}`)
+    const clients = contenders.map(({ client }) => client)
+    for (const load of suite.sizes.flatMap((size) =>
+      suite.inFlight.map((inFlight) => ({ operation, size, inFlight })),
+    )) {
+      await using deployment = await Deployment.start(suite.servers, clients, method.shape, method.processes)
+      for (const each of contenders) await prepare(deployment, each, load.size)
+      cells.push(await measureCell(deployment, contenders, load, { ms: UNLIMITED, calls }, oneRoundEach))
     }
   }
   return cells
@@ -65,10 +90,9 @@ async function measureCell(
   deployment: Deployment,
   contenders: readonly Contender[],
   load: Load,
-  { rounds, ms, profileFolder }: Method,
+  limits: SliceLimits,
+  { rounds, processes, profileFolder }: Method,
 ): Promise<Cell> {
-  // The first slice with another size or concurrency adapts buffers and the heap, and does not count.
-  for (const contender of contenders) await warmUp(deployment, contender, load.inFlight, ms)
   const profiled = profileFolder === undefined ? [] : [...new Set(contenders.map(({ client }) => client))]
   for (const client of profiled) await deployment.worker(client).call('startProfile')
 
@@ -76,7 +100,7 @@ async function measureCell(
   for (let round = 0; round < rounds; round++) {
     for (let turn = 0; turn < contenders.length; turn++) {
       const index = (round + turn) % contenders.length
-      samples[index].push(await runSlice(deployment, contenders[index], load.inFlight, ms, round))
+      samples[index].push(await runSlice(deployment, contenders[index], load.inFlight, limits, round))
     }
   }
 
@@ -86,7 +110,7 @@ async function measureCell(
     await deployment.worker(client).call('saveProfile', file)
     console.error(`wrote ${file}`)
   }
-  const measurements = contenders.map(({ label }, index) => [label, summarize(samples[index], samples[0])])
+  const measurements = contenders.map(({ label }, index) => [label, summarize(samples[index], samples[0], processes)])
   return { ...load, contenders: Object.fromEntries(measurements) }
 }
 
@@ -99,10 +123,9 @@ async function warmUp(
   deployment: Deployment,
   { client, operation }: Contender,
   inFlight: number,
-  ms: number,
-  maxCalls = ANY_NUMBER_OF_CALLS,
+  { ms, calls }: SliceLimits,
 ): Promise<void> {
-  await Promise.all(deployment.workers(client).map((worker) => worker.call('run', operation, inFlight, ms, maxCalls)))
+  await Promise.all(deployment.workers(client).map((worker) => worker.call('run', operation, inFlight, ms, calls)))
   if (operation === 'cold') await deployment.deleteColdKeys()
 }
 
@@ -110,12 +133,12 @@ async function runSlice(
   deployment: Deployment,
   { client, operation }: Contender,
   inFlight: number,
-  ms: number,
+  limits: SliceLimits,
   round: number,
 ): Promise<Sample> {
   const worker = deployment.worker(client, round)
   const before = await deployment.usage()
-  const { calls, seconds, cpuSeconds } = await worker.call('run', operation, inFlight, ms, ANY_NUMBER_OF_CALLS)
+  const { calls, seconds, cpuSeconds } = await worker.call('run', operation, inFlight, limits.ms, limits.calls)
   const after = await deployment.usage()
   await worker.call('verify', operation)
   if (operation === 'cold') await deployment.deleteColdKeys()
@@ -124,19 +147,5 @@ async function runSlice(
     clientMicroseconds: (1e6 * cpuSeconds) / calls,
     serverMicroseconds: (1e6 * (after.cpuSeconds - before.cpuSeconds)) / calls,
     commands: (after.commands - before.commands) / calls,
-  }
-}
-
-function summarize(samples: readonly Sample[], baseline: readonly Sample[]): Measurement {
-  const ratios = spreadOf(samples.map(({ callsPerSecond }, round) => callsPerSecond / baseline[round].callsPerSecond))!
-  const median = (field: keyof Sample): number => spreadOf(samples.map((sample) => sample[field]))!.median
-  return {
-    ratio: ratios.median,
-    q1: ratios.q1,
-    q3: ratios.q3,
-    callsPerSecond: median('callsPerSecond'),
-    clientMicroseconds: median('clientMicroseconds'),
-    serverMicroseconds: median('serverMicroseconds'),
-    commands: median('commands'),
   }
 }

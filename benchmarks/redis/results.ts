@@ -6,10 +6,10 @@ import type { Operation } from './workload.js'
 
 /** Medians over the rounds. Times and commands are per call. */
 export interface Measurement {
-  /** Calls per second relative to the baseline in the same round. Half of the rounds lie between `q1` and `q3`. */
+  /** The median of `processRatios`. */
   readonly ratio: number
-  readonly q1: number
-  readonly q3: number
+  /** For each process, its calls per second relative to the baseline in the same round. */
+  readonly processRatios: readonly number[]
   readonly callsPerSecond: number
   /** CPU time. */
   readonly clientMicroseconds: number
@@ -34,6 +34,7 @@ export interface EntrySize {
 }
 
 export interface RedisResults {
+  readonly processes: number
   readonly rounds: number
   readonly ms: number
   readonly suites: Partial<Record<SuiteName, readonly Cell[]>>
@@ -49,24 +50,17 @@ export const OPERATION_TITLES: Readonly<Record<Operation, string>> = {
   get: 'get',
 }
 
-/** Quartiles that are further apart than this share of the ratio earn it a `~`. */
-const NOISY = 0.3
-
-/** The baseline's calls per second, and the others relative to it. A table cell has the figures of all sizes. */
+/** The baseline's calls per second, and the others relative to it. */
 export function speedTable(cells: readonly Cell[]): string {
   const [baseline, ...others] = labelsIn(cells)
-  const rows = acrossSizes(cells).map((group) => {
-    const show = (label: string, format: (measurement: Measurement) => string): string =>
-      label in group[0].contenders ? group.map(({ contenders }) => format(contenders[label])).join(' / ') : '–'
-    return [
-      OPERATION_TITLES[group[0].operation],
-      String(group[0].inFlight),
-      show(baseline, ({ callsPerSecond }) => (callsPerSecond / 1000).toFixed(1)),
-      ...others.map((label) => show(label, ratioOf)),
-    ]
-  })
-  const sizes = [...new Set(cells.map(({ size }) => bytes(size)))].join(' / ')
-  return markdownTable([sizes, 'In flight', `${baseline}, 1,000 calls/s`, ...others], rows)
+  const rows = cells.map(({ operation, size, inFlight, contenders }) => [
+    OPERATION_TITLES[operation],
+    bytes(size),
+    String(inFlight),
+    count(contenders[baseline].callsPerSecond),
+    ...others.map((label) => (label in contenders ? ratioOf(contenders[label]) : '–')),
+  ])
+  return markdownTable(['', 'Value', 'In flight', `${baseline}, calls/s`, ...others], rows)
 }
 
 /** Groups the cells that differ in size only. */
@@ -100,8 +94,10 @@ export function entrySizeTable(sizes: readonly EntrySize[]): string {
   return markdownTable(['Value size as JSON', ...labels], rows)
 }
 
-export function ratioOf({ ratio, q1, q3 }: Measurement): string {
-  return `${q3 - q1 > NOISY * ratio ? '~' : ''}${digits(ratio)}`
+/** The median, followed by the range of the processes if they differ. */
+function ratioOf({ ratio, processRatios }: Measurement): string {
+  const [lowest, highest] = [Math.min(...processRatios), Math.max(...processRatios)].map((each) => digits(each))
+  return lowest === highest ? digits(ratio) : `${digits(ratio)} (${lowest}–${highest})`
 }
 
 function labelsIn(cells: readonly Cell[]): string[] {
