@@ -5,7 +5,7 @@ import { DEFAULT_WORKLOAD_NAME } from '../local/workload.js'
 import { markdownTable } from '../report/markdown-table.js'
 import { twoDigits } from '../report/numbers.js'
 
-/** Cells of the benchmark → what the page calls them. The page takes the hits of `getOrSet` from `local/memoized`. */
+/** Maps cell names to column headings. The figures for `getOrSet` hits come from `local/memoized` instead. */
 const OPERATIONS = {
   'hit Zipf': 'Hit',
   miss: 'Miss',

@@ -8,7 +8,7 @@ it.each(Object.entries(generatedFiles(root)))(
   '%s matches the stored benchmark results (regenerate with `npm run bench -- page`)',
   (path, content) => {
     expect(readFileSync(new URL(path, root), 'utf8')).toBe(content)
-    // Prose names these values in backquotes.
+    // The prose only mentions these values in backticks, so any other occurrence is a formatting bug.
     expect(content).not.toMatch(/(?<!`)(NaN|undefined)/)
   },
 )

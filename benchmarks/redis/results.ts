@@ -27,7 +27,7 @@ export interface Cell {
 }
 
 export interface EntrySize {
-  /** Of the value as JSON. */
+  /** The value's size as JSON, in bytes. */
   readonly size: number
   /** By label, the baseline first. */
   readonly bytes: Readonly<Record<string, number>>

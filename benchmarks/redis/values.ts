@@ -45,6 +45,6 @@ export function createUser(id: number, size: number, shape: Shape): User {
     room -= JSON.stringify(order).length + 1
   }
   const user = { ...profile, ...(orders.length > 0 && { orders }), bio: ''.padEnd(room, `${word()} `) }
-  // Parsed, as what comes from a database driver is: its strings are flat, not ropes that the first reader pays for.
+  // Parsing makes the strings flat, like a database driver's. Otherwise, the first reader would pay to flatten them.
   return JSON.parse(JSON.stringify(user))
 }

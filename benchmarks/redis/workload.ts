@@ -14,16 +14,16 @@ export interface Slice {
   readonly cpuSeconds: number
 }
 
-/** What `cold` stores begins with this. These keys have to be deleted before its next slice. */
+/** The prefix of the keys that `cold` writes. They must be deleted before its next slice. */
 export const COLD_PREFIX = 'new:'
 
-/** More than are in flight, so that no two calls can share a fetch. */
+/** There are more keys than calls in flight, so that requests are never coalesced. */
 const KEYS = 128
 /** For each key: a tag of its own, and one that it shares. */
 const TAGS: readonly string[][] = Array.from({ length: KEYS }, (_, id) => [`user:${id}`, `team:${id % 8}`])
 /** Reading the clock costs as much as a near hit. */
 const CALLS_PER_CLOCK_READ = 16
-/** With fewer, a slice of large values would be mostly its start and its end. */
+/** With fewer calls, ramp-up and ramp-down would dominate a slice with large values. */
 const MIN_CALLS_PER_LANE = 5
 /** The keys that are read back after a slice. */
 const SAMPLE = 8
@@ -35,7 +35,7 @@ export class Workload {
   #loads = 0
   /** The calls of the last slice. */
   #calls = 0
-  /** Each slice of `set` gives a key another value than it had, so that a lost write shows. */
+  /** Rotates the values in each `set` slice, so that a lost write is detected. */
   #shift = 0
 
   constructor(
@@ -52,7 +52,7 @@ export class Workload {
     })
   }
 
-  /** Stores what reads expect. */
+  /** Stores the entries that the read operations expect to find. */
   async fill(): Promise<void> {
     if (this.operation === 'cold' || this.#isWrite) return
     const isTagged = this.operation === 'tagged'
@@ -62,9 +62,9 @@ export class Workload {
   }
 
   /**
-   * Keeps `inFlight` calls under way until `ms` have passed or `maxCalls` are made.
+   * Keeps `inFlight` calls in flight until `ms` have passed or `maxCalls` have been made.
    *
-   * @throws Error if a call fails, returns another value, or loads when it should not
+   * @throws Error if a call fails, returns the wrong value, or loads unexpectedly
    */
   async run(inFlight: number, ms: number, maxCalls: number): Promise<Slice> {
     const call = this.#callOf(this.operation)
