@@ -39,12 +39,15 @@ describe.runIf(requireRedis())('locks with a near cache', () => {
     onTestFinished(() => admin.disconnect())
     await admin.call('CONFIG', 'SET', 'maxclients', '2')
     expect(await admin.call('CLIENT', 'KILL', 'TYPE', 'pubsub')).toBe(1)
+    // Losing the subscription replaces the command connection too, which takes more attempts the later the server sees
+    // the old one close. Wait for a read over the new connection, so that only attempts to subscribe are counted.
+    await until(async () => expect(await isNearHit(cache, 'bystander')).toBe(false))
 
     const acceptedBefore = proxy.accepted
     for (let count = 0; count < 100; count++) await withLock(cache, 'k', () => {})
-    // The limit is a rate, so a slow machine is allowed more attempts. Replacing the command connection takes two.
+    // The limit is a rate, so a slow machine is allowed more attempts.
     const seconds = (performance.now() - startedAt) / 1000
-    expect(proxy.accepted - acceptedBefore).toBeLessThanOrEqual(2 + 4 * seconds)
+    expect(proxy.accepted - acceptedBefore).toBeLessThanOrEqual(4 * seconds)
     expect(await isNearHit(cache, 'bystander')).toBe(false)
 
     await admin.call('CONFIG', 'SET', 'maxclients', '100')
