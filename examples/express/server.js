@@ -9,7 +9,7 @@ import session from 'express-session'
 
 const { NODES, PORT = '3000', SECRET = 'only for trying out' } = process.env
 // This cache has no size limit, because evicting a session would log its user out.
-const cache = NODES ? new DistributedCache({ nodes: NODES.split(','), namespace: 'express' }) : new TTLCache()
+const cache = NODES ? new DistributedCache({ nodes: NODES.split(','), namespace: 'mtaio-express' }) : new TTLCache()
 
 const app = express()
 const store = new RateLimitStore(cache, { prefix: 'all:' }) // each limiter needs its own prefix

@@ -29,7 +29,7 @@ import { closeDatabase, type Database, type Follower, follow, openDatabase } fro
 
 const { NODES, PORT = '3000' } = process.env
 const cache: Cache = NODES
-  ? new DistributedCache({ nodes: NODES.split(','), namespace: 'nest' })
+  ? new DistributedCache({ nodes: NODES.split(','), namespace: 'mtaio-nest' })
   : new TTLCache(memoryLimit('100mb'))
 cache.on('error', console.error)
 // In memory, the rate limit counters get their own cache so that responses can't evict them.
@@ -57,16 +57,16 @@ class UserService {
     namespace: 'UserService.find',
     ttl: '1h',
     tags(id) {
-      return this.follower.rows('nest.users', { id })
+      return this.follower.rows('mtaio_nest.users', { id })
     },
   })
   async find(id: number): Promise<User | null> {
-    const text = 'select id, name, now() as "readAt" from nest.users where id = $1::bigint'
+    const text = 'select id, name, now() as "readAt" from mtaio_nest.users where id = $1::bigint'
     return (await this.database.query<User>(text, [id])).rows[0] ?? null
   }
 
   async remove(id: number): Promise<void> {
-    await this.database.query('delete from nest.users where id = $1::bigint', [id])
+    await this.database.query('delete from mtaio_nest.users where id = $1::bigint', [id])
     // The row is gone even if the cache is down, so the request must not fail. A later poll then invalidates the entry.
     await this.follower.sync().catch(console.error)
   }

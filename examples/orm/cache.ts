@@ -4,7 +4,7 @@ import { Decimal } from 'decimal.js'
 import { Product, Seller } from './entities.js'
 
 export const cache = createCache(process.env.CACHE_URL, {
-  namespace: 'shop',
+  namespace: 'mtaio-shop',
   defaultTtl: '10m',
   // Visitors can request any ID, and missing products are cached too. On Redis, set `maxmemory` instead.
   maxBytes: '64mb',

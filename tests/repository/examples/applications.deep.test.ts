@@ -10,7 +10,7 @@ const root = fileURLToPath(new URL('../../..', import.meta.url))
 
 /** Starts an example as its README says, and returns its address. */
 function start(name: string, more: Record<string, string> = {}): Promise<string> {
-  const env = { ...process.env, PORT: '0', NODE_ENV: undefined, DATABASE_URL: undefined, ...more }
+  const env = { ...process.env, PORT: '0', NODE_ENV: undefined, ...more }
   const { url, stop } = startServer('npm', ['run', 'example', '--', name], { cwd: root, env })
   onTestFinished(stop)
   return url
@@ -56,7 +56,7 @@ it.runIf(requirePostgres())('the NestJS example returns the new row after an upd
   const read = async () => (await (await fetch(user)).json()) as { name: string }
   const first = await read()
   expect([first.name, await read()]).toEqual(['Ada', first])
-  await postgres.psql("update nest.users set name = 'Augusta' where id = 7")
+  await postgres.psql("update mtaio_nest.users set name = 'Augusta' where id = 7")
   // The example allows 100 requests per minute.
   await expect.poll(read, { timeout: 30_000, interval: 400 }).toMatchObject({ name: 'Augusta' })
 })

@@ -14,7 +14,7 @@ const MAIN = 'examples/orm/dist/main.js'
 function start(CACHE_URL: string | undefined, [command, ...args]: string[]) {
   const { url, stop } = startServer(command, args, {
     cwd: root,
-    env: { ...process.env, PORT: '0', CACHE_URL, DATABASE_URL: '' },
+    env: { ...process.env, PORT: '0', CACHE_URL },
   })
   onTestFinished(stop)
   return url

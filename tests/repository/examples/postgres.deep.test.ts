@@ -32,7 +32,9 @@ describe.runIf(requirePostgres() && requireRedis())('the PostgreSQL blog example
     expect((await pages())[2]).toBe('Ada wrote:\n- Notes on the engine\n')
     await expect.poll(queryHitsOfPosts, { timeout: 30_000 }).toBe(1)
     await expect.poll(loadsOfPages, { timeout: 30_000 }).toBe(0)
-    await postgres.psql("update blog.users set name = 'Augusta' where id = 1; update blog.posts set author_id = 1")
+    await postgres.psql(
+      "update mtaio_blog.users set name = 'Augusta' where id = 1; update mtaio_blog.posts set author_id = 1",
+    )
     await expect
       .poll(pages, { timeout: 30_000 })
       .toEqual([
