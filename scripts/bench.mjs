@@ -4,6 +4,7 @@
  */
 import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
+import { removeDeveloperSettings } from './lib/environment.mjs'
 import { become, prepare, root } from './lib/run.mjs'
 import { fastNode } from './lib/sqlite-node.mjs'
 
@@ -12,6 +13,7 @@ const program = name.includes('/') ? name : `${name}/run`
 if (existsSync(join(root, 'benchmarks', `${program}.ts`))) {
   const peers = `benchmarks/${name.split('/')[0]}/peers`
   await prepare('@mtaio-private/benchmarks', existsSync(join(root, peers)) ? peers : undefined)
+  removeDeveloperSettings()
   become(fastNode(), ['--expose-gc', `benchmarks/dist/${program}.js`, ...options])
 } else {
   const names = readdirSync(join(root, 'benchmarks')).filter((each) =>
