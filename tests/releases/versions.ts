@@ -12,6 +12,7 @@ export const COMMITS = {
   '1.7.0': '326dd0c',
   '1.8.0': '571a9b1',
   '1.9.0': '60e574e',
+  '1.10.0': '55d4257',
 } as const
 
 export type ReleaseVersion = keyof typeof COMMITS
