@@ -46,3 +46,15 @@ it('a fence older than the invalidation log stays valid for its initial tags, bu
   for (let round = 0; round < 7; round++) fences.invalidate(batch)
   expect([fence.holds(['early']), fence.holds(['late']), newer.holds(['late'])]).toEqual([true, false, true])
 })
+
+it('visits a load only once, however often its tags are invalidated', () => {
+  const fences = new Fences()
+  let visits = 0
+  for (let i = 0; i < 100; i++) {
+    const fence = fences.open(`key ${i}`)
+    fences.watch(fence, ['t', 'u'])
+    Object.defineProperty(fence, 'isBroken', { set: () => visits++ })
+  }
+  for (let i = 0; i < 100; i++) fences.invalidate(['t', 'u'])
+  expect(visits).toBe(100)
+})
