@@ -10,7 +10,7 @@ import { evaluate } from './printed.js'
 /** The top-level declarations of a recipe, and its `console`. */
 export type Declared = Record<string, any>
 
-const ADDRESS = /'(?:rediss?:\/\/[^']*|localhost:\d+)'/g
+const ADDRESS = /'(?:rediss?:\/\/[^']*|(?:localhost|127\.0\.0\.1):\d+)'/g
 
 /**
  * Runs a recipe, and leaves its caches open until the test ends.

@@ -17,7 +17,7 @@ export type CacheClientOptions<T = any> = Omit<
  *
  * @example
  * const client = new CacheClient<string>()
- * await client.connect('localhost:5000')
+ * await client.connect('127.0.0.1:5000')
  * await client.set('key', 'value', '1m')
  * await client.disconnect()
  */
