@@ -8,18 +8,25 @@ import { root } from './run.mjs'
  * inside a project, the paths are therefore relative to it.
  *
  * @param {string} folder the absolute path of the folder that holds the tarballs
- * @param {readonly string[]} tarballs their file names
- * @returns {string} a text whose last line is the command
+ * @param {{ all: readonly string[], core: readonly string[] }} tarballs the file names for each kind of installation
+ * @returns {string} a text whose last line installs all packages
  */
-export function installInstructions(folder, tarballs) {
+export function installInstructions(folder, { all, core }) {
   const project = projectOf(folder)
-  const paths = tarballs.map((name) => join(folder, name))
-  if (project === undefined) {
-    const advice = 'To commit the tarballs, or to use pnpm, Yarn, or Bun, pack them into your project instead.'
-    return `Run this in your project. ${advice}\n\n${installCommand(paths)}`
+  /** @type {(name: string) => string} */
+  const pathOf = (name) => {
+    const path = join(folder, name)
+    return project === undefined ? path : `./${relative(project, path).replaceAll(sep, '/')}`
   }
-  const relativePaths = paths.map((path) => `./${relative(project, path).replaceAll(sep, '/')}`)
-  return `Run this in ${project}, or \`add\` the same files with pnpm, Yarn, or Bun:\n\n${installCommand(relativePaths)}`
+  const introduction =
+    project === undefined
+      ? 'Run one of these in your project. To commit the tarballs, or to use pnpm, Yarn, or Bun, pack them into your project instead.'
+      : `Run one of these in ${project}, or \`add\` the same files with pnpm, Yarn, or Bun.`
+  return [
+    introduction,
+    `Only @mtaio/core and its dependencies, for in-memory caching:\n${installCommand(core.map(pathOf))}`,
+    `All packages:\n${installCommand(all.map(pathOf))}`,
+  ].join('\n\n')
 }
 
 /**

@@ -3,9 +3,11 @@ import { expect, it } from 'vitest'
 import { installInstructions } from '../../../scripts/lib/install-instructions.mjs'
 import { emptyProject, root, temporaryFolder } from '../packaging/application.js'
 
-/** Returns the command without its quotes, which differ between systems. */
+const TARBALLS = { all: ['a.tgz', 'b.tgz'], core: ['a.tgz'] }
+
+/** Returns the last command without its quotes, which differ between systems. */
 const commandFor = (folder: string): string =>
-  installInstructions(folder, ['a.tgz', 'b.tgz']).split('\n').at(-1)!.replace(/['"]/g, '')
+  installInstructions(folder, TARBALLS).split('\n').at(-1)!.replace(/['"]/g, '')
 
 it.each([
   ['vendor', 'npm install ./vendor/a.tgz ./vendor/b.tgz'],
@@ -14,7 +16,7 @@ it.each([
 ])('prints paths relative to the project for tarballs in its folder %s', (folder, command) => {
   const project = emptyProject()
   expect(commandFor(join(project, folder))).toBe(command)
-  expect(installInstructions(join(project, folder), [])).toContain(`Run this in ${project},`)
+  expect(installInstructions(join(project, folder), TARBALLS)).toContain(`Run one of these in ${project},`)
 })
 
 it.each([
@@ -23,4 +25,8 @@ it.each([
 ])('prints absolute paths, which work from any project, for tarballs in %s', (_name, folderOf) => {
   const folder = folderOf()
   expect(commandFor(folder)).toBe(`npm install ${join(folder, 'a.tgz')} ${join(folder, 'b.tgz')}`)
+})
+
+it('also prints a command that installs only core', () => {
+  expect(installInstructions(emptyProject(), TARBALLS)).toMatch(/^Only @mtaio\/core.*\nnpm install "?\.\/a\.tgz"?$/m)
 })
