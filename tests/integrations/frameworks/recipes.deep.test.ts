@@ -64,6 +64,18 @@ it.each(KINDS)('cache-manager caches a listed DTO as an instance, and logs an un
   expect(app.errors()).toMatch(/PostDto.*`classes`/)
 })
 
+it.each([
+  ['copies as printed', recipe('cache-manager'), false],
+  ['the same object without classes', recipe('cache-manager').replace(', classes: { UserDto }', ''), true],
+])('in memory, cache-manager shares a concurrent load, and its hits return %s', async (_name, code, isShared) => {
+  const app = await deploy('TTLCache')
+  const manager = await app.run(`${code}return manager`)
+  const find = () => manager.wrap('user:8', async () => ({ name: 'Grace' }), 60_000)
+  const [first, second] = await Promise.all([find(), find()])
+  expect(first).toBe(second)
+  expect((await find()) === (await find())).toBe(isShared)
+})
+
 itOnRedis("cache-manager's wrap returns the loader's result while Redis is down", async () => {
   const app = await deploy('Redis')
   const manager = await app.run(`${recipe('cache-manager')}return manager`)

@@ -162,6 +162,27 @@ it.runIf(HAS_POSTGRES)('the docs/postgres.md example survives broken connections
   await expectMemoryLimit(cache)
 })
 
+it.each(['Drizzle', 'Kysely', 'TypeORM', 'Prisma'])("%s polls with the guide's pool limits and timeouts", (heading) => {
+  const [, limits] = /polls = new Pool\((.*?)\)/.exec(blockWith('postgres.md', 'followPostgres('))!
+  expect(codeBelow(heading)).toContain(limits)
+})
+
+it.runIf(HAS_POSTGRES)(
+  "tenants in one namespace see a changed row only if the follower's tags have no prefix",
+  async () => {
+    const database = await postgres.open()
+    const { cache, db: follower } = await database.follow({})
+    const load = () => database.value('select name from users where id = 1')
+    const rowTags = follower.rows('users', { id: 1 })
+    const asAdvised = () => cache.getOrSet('acme:user:1', load, { tags: ['acme', ...rowTags] })
+    const prefixed = () => cache.getOrSet('globex:user:1', load, { tags: rowTags.map((tag) => `globex:${tag}`) })
+    expect([await asAdvised(), await prefixed()]).toEqual(['Ada', 'Ada'])
+    await database.query("update users set name = 'Lovelace' where id = 1")
+    await follower.sync()
+    expect([await asAdvised(), await prefixed()]).toEqual(['Lovelace', 'Ada'])
+  },
+)
+
 describe.runIf(HAS_POSTGRES).each(KINDS)('the followPostgres recipes over %s', (kind) => {
   it("separate namespaces keep two databases' entries and the sessions independent", async () => {
     const [shared] = await caches.open(kind)

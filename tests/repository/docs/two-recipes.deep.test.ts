@@ -1,10 +1,12 @@
-/** Checks that the caches that different recipes open stay separate when they share a Redis server. */
+// @vitest-environment-options { "needsSqlite": true }
+/** Checks how the caches that different recipes open affect each other on Redis and in SQLite. */
 import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
 import type { Cache } from '@mtaio/core'
 import { createCache } from '@mtaio/distributed'
 import { expect, it } from 'vitest'
-import { closeAfterTest, requireRedis, startRedisServer } from '#kit/servers/redis-server.js'
-import { evaluate } from './printed.js'
+import { closeAfterTest, requireRedis, startRedisServer, temporaryFolder } from '#kit/servers/redis-server.js'
+import { blockWith, evaluate } from './printed.js'
 
 const PAGES = ['adapters.md', 'frameworks.md', 'pools.md', 'sessions.md']
 
@@ -31,4 +33,27 @@ it.runIf(requireRedis())("one recipe's cache doesn't overwrite or clear the entr
     expect(await cache.get('7'), calls[index]).toBe(index)
     await cache.clear()
   }
+})
+
+it.each([
+  ['keeps the sessions in another SQLite file', 'sessions.db', 'Ada'],
+  ['evicts the sessions in its own SQLite file, as documented', 'cache.db', null],
+])('a full adapter for any library %s', async (_name, sessionFile, session) => {
+  const folder = temporaryFolder()
+  const run = (code: string, file: string) =>
+    evaluate<any>(code.replace(/^import .*|^export /gm, ''), {
+      createCache,
+      process: { env: { CACHE_URL: join(folder, file) } },
+    })
+  const auth = await run(
+    `${blockWith('sessions.md', 'secondaryStorage')}return { cache, secondaryStorage }`,
+    sessionFile,
+  )
+  const adapter = await run(`${blockWith('adapters.md', 'createAdapter')}return createAdapter('library')`, 'cache.db')
+  closeAfterTest(() => Promise.all([auth.cache.close(), adapter.close()]))
+
+  await auth.secondaryStorage.set('token', 'Ada', 3600)
+  for (let page = 0; page < 70; page++) await adapter.set(`page:${page}`, 'x'.repeat(2 ** 20))
+  expect(await adapter.get('page:0')).toBeNull()
+  expect(await auth.secondaryStorage.get('token')).toBe(session)
 })
