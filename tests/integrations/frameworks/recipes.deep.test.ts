@@ -73,7 +73,7 @@ it.each([
   const find = () => manager.wrap('user:8', async () => ({ name: 'Grace' }), 60_000)
   const [first, second] = await Promise.all([find(), find()])
   expect(first).toBe(second)
-  expect((await find()) === (await find())).toBe(isShared)
+  expect(Object.is(await find(), await find())).toBe(isShared)
 })
 
 itOnRedis("cache-manager's wrap returns the loader's result while Redis is down", async () => {

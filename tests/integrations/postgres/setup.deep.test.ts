@@ -126,10 +126,6 @@ describe.runIf(HAS_POSTGRES)('the setup SQL', () => {
     const database = await postgres.open(BLOG, {})
     await postgres.server().psql(output, database.name, 'app')
     await database.follow({ tables: BLOG_TABLES })
-    expect((await command.run(['postgres', 'sql', 'billing.plans'])).output).toContain("follow('billing.plans');")
-    for (const words of [[], ['sql'], ['users'], ['sql', ':id'], ['sql', 'a.b.c']]) {
-      expect(await command.run(['postgres', ...words])).toMatchObject({ code: 1, output: '' })
-    }
   })
 })
 

@@ -52,7 +52,9 @@ export async function serveDashboard(options: DashboardOptions): Promise<{ url: 
   try {
     await once(server.listen(port, host), 'listening')
   } catch (cause) {
-    throw new CacheConfigError(`the dashboard cannot listen on ${host}:${port}: ${(cause as Error).message}`, { cause })
+    const { code, message } = cause as NodeJS.ErrnoException
+    const reason = code === 'EADDRINUSE' ? 'the port is in use, so choose another with --port' : message
+    throw new CacheConfigError(`the dashboard cannot listen on ${host}:${port}: ${reason}`, { cause })
   }
   return {
     url: `http://${host.includes(':') ? `[${host}]` : host}:${(server.address() as AddressInfo).port}/`,

@@ -5,8 +5,7 @@ import { CONNECTION_NOTE, CONNECTION_OPTIONS, connectionOf } from '../connection
 import { reportGaps, withStore } from '../store/with-store.js'
 import { type Command, EXIT, parseOptions, print, printable, printJson, warn } from '../terminal.js'
 import { formatByteSize, formatDuration } from '../units.js'
-import { lookUp, onlyKeyOf } from './look-up.js'
-import { namespaceHint } from './namespace-hint.js'
+import { hintFor, lookUp, onlyKeyOf } from './look-up.js'
 
 export const explain: Command = {
   help: `mtaio explain KEY             Show whether an entry is live, stale, expired, deleted, invalidated, unreadable, or
@@ -27,7 +26,7 @@ async function runExplain(args: string[]): Promise<void> {
     const { explanation } = await lookUp(store, connection.names, key)
     if (parsed.values.json) printJson(explanation)
     else print(formatExplanation(explanation, store.client.store.now()))
-    const hint = explanation.state === 'absent' ? await namespaceHint(store, connection, key) : undefined
+    const hint = await hintFor(store, connection, key, explanation.state)
     if (hint !== undefined) warn(hint)
     if (explanation.state !== 'live') process.exitCode = EXIT.negative
     await reportGaps(store)

@@ -3,8 +3,7 @@ import { CacheConfigError, CacheSerializationError } from '@mtaio/exceptions'
 import { CONNECTION_NOTE, CONNECTION_OPTIONS, connectionOf } from '../connection.js'
 import { reportGaps, withStore } from '../store/with-store.js'
 import { type Command, EXIT, parseOptions, print, printJson, quote, warn } from '../terminal.js'
-import { lookUp, onlyKeyOf } from './look-up.js'
-import { namespaceHint } from './namespace-hint.js'
+import { hintFor, lookUp, onlyKeyOf } from './look-up.js'
 import { formatValue, toJsonValue } from './stored-value.js'
 
 export const get: Command = {
@@ -39,7 +38,7 @@ async function runGet(args: string[]): Promise<void> {
     else if (explanation.replicas.some(({ isBehind }) => isBehind)) warn('the replicas differ: see mtaio explain')
     if (isShown && encoding === 'custom' && !raw)
       warn("this value is still encoded with the application's custom codec")
-    const hint = state === 'absent' ? await namespaceHint(store, connection, key) : undefined
+    const hint = await hintFor(store, connection, key, state)
     if (hint !== undefined) warn(hint)
     if (!isShown) process.exitCode = EXIT.negative
     await reportGaps(store)

@@ -7,6 +7,7 @@ import type { OpenStore } from '../store/open-store.js'
 import { reportGaps, withStore } from '../store/with-store.js'
 import { type Command, EXIT, numberOf, parseOptions, print, printable, warn } from '../terminal.js'
 import { formatByteSize, formatCount, formatDuration } from '../units.js'
+import { memoizedKeyHint } from './memoized-key.js'
 import { listOf, namespaceHint } from './namespace-hint.js'
 import { type Selection, select } from './selection.js'
 
@@ -25,6 +26,7 @@ export const keys: Command = {
 }
 
 interface Listing {
+  readonly pattern: string
   readonly all?: boolean | undefined
   readonly limit: number
   readonly format: Format
@@ -47,16 +49,17 @@ async function runKeys(args: string[]): Promise<void> {
   const limit = numberOf(values.limit, '--limit') ?? Number.POSITIVE_INFINITY
   if (limit === 0) throw new CacheConfigError('--limit must be at least 1')
   const connection = connectionOf(parsed)
+  const [pattern = ''] = positionals
   const selection = {
     names: connection.names,
     isRecursive: recursive,
-    matches: matcherOf(positionals[0] ?? '', lists.prefix ?? ['']),
+    matches: matcherOf(pattern, lists.prefix ?? ['']),
     tags: lists.tag ?? [],
     withSizes: long,
   }
   const format = json ? JSON_ARRAY : textFormat({ recursive, all, long })
   await withStore(connection, 'read', async (store) => {
-    await list(store, connection, selection, { all, limit, format })
+    await list(store, connection, selection, { pattern, all, limit, format })
     await reportGaps(store)
   })
 }
@@ -69,7 +72,7 @@ function matcherOf(pattern: string, prefixes: readonly string[]): (key: string) 
 }
 
 async function list(store: OpenStore, connection: Connection, selection: Selection, listing: Listing): Promise<void> {
-  const { all, limit, format } = listing
+  const { pattern, all, limit, format } = listing
   const own = selection.names.join('/')
   const nested = new Set<string>()
   let [count, hidden, unreadable] = [0, 0, 0]
@@ -91,7 +94,8 @@ async function list(store: OpenStore, connection: Connection, selection: Selecti
   if (count > 0) return
   process.exitCode = EXIT.negative
   if (hidden > 0) return warn(`no live entry matches; --all lists ${formatCount(hidden, 'key')} in other states`)
-  const hint = hasNested ? undefined : await namespaceHint(store, connection)
+  const memoizedHint = await memoizedKeyHint(store, connection.names, pattern)
+  const hint = memoizedHint ?? (hasNested ? undefined : await namespaceHint(store, connection))
   warn(hint === undefined ? 'no entry matches' : `no entry matches; ${hint}`)
 }
 

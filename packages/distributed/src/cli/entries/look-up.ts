@@ -4,7 +4,11 @@ import { Entries } from '../../shared-cache/entries.js'
 import { checkValue, EVERYTHING, pathOf, reportOn } from '../../shared-cache/explain/explain.js'
 import { type Explanation, explanationOf } from '../../shared-cache/explain/explanation.js'
 import type { StoredEntry } from '../../store/cache-store.js'
+import type { EntryState } from '../../store/key-report.js'
+import type { Connection } from '../connection.js'
 import type { OpenStore } from '../store/open-store.js'
+import { memoizedKeyHint } from './memoized-key.js'
+import { namespaceHint } from './namespace-hint.js'
 import { decodeStored } from './stored-value.js'
 
 export interface LookedUp {
@@ -39,4 +43,17 @@ export async function lookUp({ client }: OpenStore, names: readonly string[], ke
   const remark = report.remark?.replace('add that one to `encryption`', 'add that one to MTAIO_ENCRYPTION_KEY')
   const explanation = explanationOf(key, pathOf(entries), { ...report, remark }, entries.now())
   return { explanation, value: entry && (() => decode(entry)) }
+}
+
+/** Returns a hint about which key or namespace the user may have meant, if the key has no entry. */
+export async function hintFor(
+  store: OpenStore,
+  connection: Connection,
+  key: string,
+  state: EntryState,
+): Promise<string | undefined> {
+  // After `mtaio del`, even a key that never had an entry counts as deleted.
+  if (state !== 'absent' && state !== 'deleted') return undefined
+  const hint = await memoizedKeyHint(store, connection.names, key)
+  return hint ?? (state === 'absent' ? namespaceHint(store, connection, key) : undefined)
 }
