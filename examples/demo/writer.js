@@ -3,5 +3,5 @@ import { DistributedCache } from '@mtaio/distributed'
 
 const [nodes, ...keys] = process.argv.slice(2)
 const cache = new DistributedCache({ nodes })
-console.log(`a short-lived process deletes ${await cache.deleteMany(keys)} entries, and exits`)
+console.log(`A short-lived process deleted ${await cache.deleteMany(keys)} entries, and is exiting.`)
 await cache.close()
