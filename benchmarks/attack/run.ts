@@ -26,7 +26,7 @@ const ordinary = (index: number) => `session:${100_000_000 + index}`
 
 /** The keys that are cached before the attack, in either one format or several. */
 const INITIAL_KEYS: Readonly<Record<string, readonly string[]>> = {
-  'running numbers': list(5000, ordinary),
+  'sequential numbers': list(5000, ordinary),
   'mixed forms': list(5000, (index) => [ordinary(index), `${index * 7919}`, `/${index}/orders?page=1`][index % 3]),
 }
 
@@ -34,10 +34,7 @@ const ATTACKS: Readonly<Record<string, readonly string[]>> = {
   ordinary: list(COUNT, (index) => ordinary(index + 5000)),
   // Until 2026, V8 hashed numeric strings without a seed, so these all land in one bucket of a `Map`.
   'digits, one bucket of a Map': list(COUNT, (index) => `${index * 65_536}`),
-  'alike in the last 12 characters': list(
-    COUNT,
-    (index) => `${index.toString(36).padStart(5, '_')}${ordinary(7).slice(5)}`,
-  ),
+  'same last 12 characters': list(COUNT, (index) => `${index.toString(36).padStart(5, '_')}${ordinary(7).slice(5)}`),
   // Characters that differ in the highest bit only, which a careless hash shifts out.
   'different above U+8000 only': list(COUNT, (index) =>
     String.fromCharCode(...list(16, (bit) => 0x4e00 + bit + (((index >> bit) & 1) << 15))),

@@ -13,10 +13,10 @@ const CONTENDER_NAMES = Object.keys(CONTENDERS) as ContenderName[]
 /** Shops run side by side while their requests per second add up to no more than this, which two cores can serve. */
 const MAX_TOTAL_RATE = 400
 
-const options = benchmarkCommand('drill', 'Counts what the customers and the database of a shop suffer in each event.')
-  .option('--events <names>', 'what happens', someOf(EVENT_NAMES), EVENT_NAMES)
+const options = benchmarkCommand('drill', 'Measures how each incident affects the customers and database of a shop.')
+  .option('--events <names>', 'incidents to simulate', someOf(EVENT_NAMES), EVENT_NAMES)
   .option('--contenders <names>', `the caches: ${CONTENDER_NAMES.join(', ')}`, someOf(CONTENDER_NAMES))
-  .option('--rate <number>', 'requests per second; with fewer, queries take longer in proportion', positiveInteger, 100)
+  .option('--rate <number>', 'requests per second; lower rates use proportionally slower queries', positiveInteger, 100)
   .parse()
   .opts<{ events: EventName[]; contenders?: ContenderName[]; rate: number }>()
 

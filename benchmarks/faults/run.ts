@@ -26,20 +26,20 @@ interface Options {
 
 const NAMES = PROFILES.map(({ name }) => name)
 
-const program = benchmarkCommand('faults', 'Kills, stops and cuts off servers, and checks what their clients saw.')
-  .option('--seconds <n>', 'for how long rounds begin', positiveInteger, 420)
+const program = benchmarkCommand('faults', 'Kills, pauses, and disconnects servers, and checks what their clients saw.')
+  .option('--seconds <n>', 'how long to keep starting new rounds', positiveInteger, 420)
   .addOption(new Option('--nodes <n>', 'processes').choices(['3', '5']).default('3'))
-  .addOption(new Option('--engine <name>', 'what they are').choices(['redis', 'node']).default('redis'))
-  .option('--seed <n>', 'of the schedule', positiveInteger, 1)
-  .option('--only <a,b>', 'which settings', someOf(NAMES), NAMES)
-  .option('--attacks <a,b>', 'which faults', someOf(ATTACKS), [...ATTACKS])
-  .option('--weak', 'settings that are too weak: the checkers must find violations')
+  .addOption(new Option('--engine <name>', 'type of server').choices(['redis', 'node']).default('redis'))
+  .option('--seed <n>', 'seed for the fault schedule', positiveInteger, 1)
+  .option('--only <a,b>', 'client settings to test', someOf(NAMES), NAMES)
+  .option('--attacks <a,b>', 'faults to inject', someOf(ATTACKS), [...ATTACKS])
+  .option('--weak', 'use weak settings to verify that the checkers find violations')
 const { seconds, nodes, engine, seed, only, attacks, weak } = program.parse().opts<Options>()
 
 const profiles = (weak ? [WEAK] : PROFILES.filter(({ name }) => only.includes(name)))
   .map((profile) => ({ ...profile, attacks: profile.attacks.filter((attack) => attacks.includes(attack)) }))
   .filter((profile) => profile.attacks.length > 0)
-if (profiles.length === 0) program.error('error: these settings are not tried with these faults')
+if (profiles.length === 0) program.error('error: these settings cannot be combined with these faults')
 
 const rounds = await runCampaign({ engine, seconds, seed, profiles, nodes: Number(nodes), onRound })
 const results = { summaries: summarize(rounds) }

@@ -114,7 +114,7 @@ export const ASYNC_CELLS: Readonly<Record<string, (setting: Setting) => Promise<
       let sum = 0
       for (let call = at; call < at + CALLS; call++) sum += (await getOrSet(requests[call])).id
       checksum += sum
-      if (loads > 1.01 * setting.entries) throw new Error('loaded what was cached')
+      if (loads > 1.01 * setting.entries) throw new Error('reloaded a cached value')
     }
   },
   async 'getOrSet cold'(setting) {
@@ -126,7 +126,7 @@ export const ASYNC_CELLS: Readonly<Record<string, (setting: Setting) => Promise<
     return async () => {
       const before = loads
       for (let call = 0; call < CALLS; call++) await getOrSet(keys[next + call])
-      if (loads - before < 0.99 * CALLS) throw new Error('a key was cached for longer than there was space for it')
+      if (loads - before < 0.99 * CALLS) throw new Error('found a key that should have been evicted')
       next = (next + CALLS) % keys.length
     }
   },
@@ -141,7 +141,7 @@ export const ASYNC_CELLS: Readonly<Record<string, (setting: Setting) => Promise<
       let sum = 0
       for (let call = next; call < next + CALLS; call++) sum += (await getOrSet(requests[call])).id
       checksum += sum
-      if (loads - before === CALLS) throw new Error('loaded what was cached')
+      if (loads - before === CALLS) throw new Error('reloaded a cached value')
       next = (next + CALLS) % requests.length
     }
   },

@@ -31,7 +31,7 @@ export const MILLION = {
   bytes: 'bytes per entry',
   growthMs: 'longest `set` while it grows, ms',
   expiryMs: 'longest pause while all expire, ms',
-  keptBytes: 'bytes per entry kept after that',
+  keptBytes: 'bytes per entry retained after expiry',
 }
 
 /**

@@ -14,7 +14,7 @@ export function hasDefaultOptions(): boolean {
 }
 
 export function positiveInteger(text: string): number {
-  if (!/^[1-9]\d*$/.test(text)) throw new InvalidArgumentError('Give a whole number above 0.')
+  if (!/^[1-9]\d*$/.test(text)) throw new InvalidArgumentError('Expected a positive integer.')
   return Number(text)
 }
 

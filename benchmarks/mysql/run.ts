@@ -10,7 +10,7 @@ import { type CpuRound, type MysqlResults, mysqlTable, type ServerResults } from
 const FULL = { requests: 50_000, rounds: 7, roundSeconds: 2, updatedRows: 1_000_000, busySeconds: 15 }
 const QUICK = { requests: 3000, rounds: 1, roundSeconds: 1, updatedRows: 50_000, busySeconds: 2 }
 
-const { quick } = benchmarkCommand('mysql', 'Measures following MySQL and MariaDB: hits, old reads and costs.')
+const { quick } = benchmarkCommand('mysql', 'Measures CDC on MySQL and MariaDB: hit rate, stale reads, and overhead.')
   .option('--quick', 'fewer rows and one short round', false)
   .parse()
   .opts<{ quick: boolean }>()

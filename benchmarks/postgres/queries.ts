@@ -32,9 +32,12 @@ const QUICK = {
 }
 const PARTS = ['shop', 'calls', 'memory'] as const
 
-const { quick, parts } = benchmarkCommand('postgres/queries', 'Measures cached queries: a shop, single calls, memory.')
-  .option('--quick', 'a short run, with too few texts to reach the limits of memory', false)
-  .option('--parts <names>', `some of ${PARTS.join(', ')}`, someOf(PARTS), [...PARTS])
+const { quick, parts } = benchmarkCommand(
+  'postgres/queries',
+  'Measures query caching: a shop workload, individual queries, and memory usage.',
+)
+  .option('--quick', 'a short run, with too few distinct queries to reach the memory limits', false)
+  .option('--parts <names>', `one or more of ${PARTS.join(', ')}`, someOf(PARTS), [...PARTS])
   .parse()
   .opts<{ quick: boolean; parts: (typeof PARTS)[number][] }>()
 const size = quick ? QUICK : FULL

@@ -20,10 +20,10 @@ const FULL = [30_000, 300_000]
 const QUICK = [3000]
 const NAMES = Object.keys(SCENARIOS) as ScenarioName[]
 
-const options = benchmarkCommand('recovery', 'Measures a resync, a repair() and an overflow under traffic.')
+const options = benchmarkCommand('recovery', 'Measures a resync, repair(), and a retry queue overflow under load.')
   .option('--quick', `${QUICK} entries`)
-  .option('--entries <a,b>', `how many (default: ${FULL})`, positiveIntegers)
-  .option('--scenarios <a,b>', `some of ${NAMES.join(', ')}`, someOf(NAMES))
+  .option('--entries <a,b>', `number of entries (default: ${FULL})`, positiveIntegers)
+  .option('--scenarios <a,b>', `one or more of ${NAMES.join(', ')}`, someOf(NAMES))
   .option('--small', 'only values of 100 bytes')
   .parse()
   .opts<Options>()

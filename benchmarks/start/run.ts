@@ -46,9 +46,9 @@ const CONTESTS: readonly Contest[] = [
   },
 ]
 
-const options = benchmarkCommand('start', 'Measures the CPU time from the import to the first answer.')
+const options = benchmarkCommand('start', 'Measures the CPU time from the import to the first result.')
   .option('--rounds <n>', 'how many processes each contender starts', positiveInteger, 21)
-  .option('--node <version>', 'measures with another Node')
+  .option('--node <version>', 'uses another Node.js version')
   .parse()
   .opts<{ readonly rounds: number; readonly node?: string }>()
 const node = options.node === undefined ? process.execPath : nodeBinary(options.node)

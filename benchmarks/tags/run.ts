@@ -28,10 +28,10 @@ const TTL_SECONDS = 3600
 const SWEEP_LIMIT_MS = 900_000
 const WORKER = new URL('worker.js', import.meta.url)
 
-const options = benchmarkCommand('tags', 'Measures the memory of entries that have a tag each.')
+const options = benchmarkCommand('tags', 'Measures memory usage when each entry has its own tag.')
   .option('--quick', 'a few thousand tags')
-  .option('--tags <a,b>', `how many, on entries with a TTL (default: ${FULL.tags})`, positiveIntegers)
-  .option('--without-ttl <n>', `how many, on entries without (default: ${FULL.withoutTtl})`, positiveInteger)
+  .option('--tags <a,b>', `number of tags on entries with a TTL (default: ${FULL.tags})`, positiveIntegers)
+  .option('--without-ttl <n>', `number of tags on entries without a TTL (default: ${FULL.withoutTtl})`, positiveInteger)
   .parse()
   .opts<Options>()
 const { tags, withoutTtl } = { ...(options.quick ? QUICK : FULL), ...options }

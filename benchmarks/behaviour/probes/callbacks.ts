@@ -27,16 +27,16 @@ export const probes: Probe[] = [
       const times = gone.map((key) => reported.filter(([name]) => name === key).length)
       const reasons = [...new Set(reported.map(([, reason]) => reason ?? 'no reason'))].join('/')
       const faults = [
-        times.some((count) => count === 0) && 'some untold',
+        times.some((count) => count === 0) && 'some not reported',
         times.some((count) => count > 1) && 'some twice',
-        reported.some(([key]) => !gone.includes(key)) && 'called for one that stays',
+        reported.some(([key]) => !gone.includes(key)) && 'called for an entry that is still cached',
       ].filter(Boolean)
       return `${faults.length === 0 ? 'once each' : faults.join(', ')}: ${reasons}`
     },
   },
   {
     id: 'eviction-of-immortals',
-    title: 'twelve entries without expiry in a cache for two',
+    title: 'twelve entries without a TTL in a two-entry cache',
     async run(library) {
       const subject = await library.open?.({ max: 2 }, undefined)
       if (!subject?.size || !subject.set) return undefined
@@ -92,7 +92,7 @@ export const probes: Probe[] = [
   },
   {
     id: 'throwing-listener',
-    title: 'a listener to each set throws',
+    title: 'a set listener throws',
     async run(library) {
       const subject = await library.listening?.(() => {
         throw new Error('listener')

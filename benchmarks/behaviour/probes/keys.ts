@@ -114,7 +114,7 @@ export const probes: Probe[] = [
   },
   {
     id: 'memo-hash',
-    title: `memoized: ${CALLS.toLocaleString('en')} ids: has each its own key?`,
+    title: `memoized: ${CALLS.toLocaleString('en')} ids: does each get its own key?`,
     async run(library) {
       const memoized = await library.memoize?.((id) => id)
       if (!memoized) return undefined

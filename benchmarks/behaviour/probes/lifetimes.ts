@@ -70,7 +70,7 @@ export const probes: Probe[] = [
   },
   {
     id: 'deadline-after-set',
-    title: 'set again: does the TTL start anew?',
+    title: 'set again: does the TTL restart?',
     fakeTime: true,
     async run(library, time) {
       if (!library.open || !library.ttl) return undefined

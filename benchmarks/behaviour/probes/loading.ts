@@ -134,7 +134,7 @@ export const probes: Probe[] = [
   },
   {
     id: 'load-undefined',
-    title: 'loader answers undefined',
+    title: 'loader returns undefined',
     async run(library) {
       const subject = await opened(library)
       if (!subject.getOrSet) return undefined
@@ -148,7 +148,7 @@ export const probes: Probe[] = [
   },
   {
     id: 'load-more-than-room',
-    title: 'three loads at once in a cache for two',
+    title: 'three concurrent loads in a two-entry cache',
     async run(library) {
       const subject = (await library.open?.({ max: 2 }, undefined)) ?? {}
       if (!subject.getOrSet) return undefined

@@ -73,16 +73,16 @@ export interface QueryResults {
 
 const CALL_TITLES = {
   plain: 'plain pg',
-  memory: 'a hit in memory',
-  near: 'a hit in a near cache',
-  redis: 'a hit on Redis alone',
+  memory: 'in-memory hit',
+  near: 'near cache hit',
+  redis: 'Redis hit',
   bypass: 'bypassed',
   plainInText: 'plain pg, inline values',
   bypassInText: 'bypassed, inline values',
-  scoped: 'a hit in a scope',
-  outside: 'outside of a scope',
-  outsideInText: 'outside, inline values',
-  outsideThenHit: 'outside, and then a hit',
+  scoped: 'scoped hit',
+  outside: 'unscoped query',
+  outsideInText: 'unscoped query, inline values',
+  outsideThenHit: 'unscoped query + scoped hit',
 } as const
 
 export type CallName = keyof typeof CALL_TITLES

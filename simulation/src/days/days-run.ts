@@ -263,7 +263,7 @@ export class DaysRun implements Run {
   async #repair(member: Member): Promise<void> {
     this.trace?.note(`${member.name} repairs`)
     await this.deployment.repair(member).catch((error: unknown) => {
-      this.violations.push(broken('convergence', `no fault is left, and the repair fails: ${error}`))
+      this.violations.push(broken('convergence', `repair() failed after all faults had ended: ${error}`))
     })
   }
 

@@ -76,7 +76,7 @@ export class Ledger {
     if (value === undefined) {
       const kept = this.#kept.get(key)
       const isLost = mustHit && kept !== undefined && now < kept.expiresAt - SKEW
-      return isLost ? broken('lost-write', `${key} is absent, and nothing has removed ${kept.value}`) : undefined
+      return isLost ? broken('lost-write', `${key} is missing, although nothing removed ${kept.value}`) : undefined
     }
     const entry = this.#written.get(key)?.findLast((each) => each.value === value)
     if (entry === undefined) return broken('invention', `${key} is ${value}, which was never written`)

@@ -106,7 +106,7 @@ export class LocksRun implements Run, Members {
 
   step(): void {
     if (this.isOver || (this.time.happened <= MAX_EVENTS && this.time.step())) return
-    this.violations.push(broken('deadline', 'the history never comes to its end'))
+    this.violations.push(broken('deadline', 'the history never finishes'))
     this.#finish()
   }
 

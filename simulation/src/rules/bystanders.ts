@@ -15,5 +15,5 @@ import { broken, type Violation } from './violation.js'
 export function lostBystanders(calls: readonly Call[], keys: readonly string[], tolerances: Tolerances): Violation[] {
   const lost = keys.filter((key) => lostWrites(calls, tolerances, [key]).length > 0)
   if (lost.length === 0) return []
-  return [broken('lost-bystander', `${lost.length} of ${keys.length} bystanders are gone: ${lost.join(', ')}`)]
+  return [broken('lost-bystander', `${lost.length} of ${keys.length} unrelated entries were lost: ${lost.join(', ')}`)]
 }

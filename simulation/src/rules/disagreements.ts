@@ -11,7 +11,7 @@ export function disagreements(calls: readonly Call[]): Violation[] {
     if (error !== undefined) {
       violations.push({
         rule: 'convergence',
-        says: `no fault is left, and ${client} cannot read ${key}: ${String(error)}`,
+        says: `after all faults have ended, ${client} cannot read ${key}: ${String(error)}`,
       })
       continue
     }
@@ -26,7 +26,10 @@ export function disagreements(calls: readonly Call[]): Violation[] {
     )
     if (answers.size <= 1 || mayExpire) continue
     const reported = [...answers].map(([value, client]) => `${client} sees ${value}`).join(', ')
-    violations.push({ rule: 'convergence', says: `no fault is left, and under ${key} ${reported}` })
+    violations.push({
+      rule: 'convergence',
+      says: `after all faults have ended, clients disagree about ${key}: ${reported}`,
+    })
   }
   return violations
 }
