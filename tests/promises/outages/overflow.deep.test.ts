@@ -213,7 +213,7 @@ describe.runIf(requireRedis())('a retry queue overflow', { timeout: 240_000 }, (
     const [allowRemoval, allowResync] = [refuseScans(proxies[0]!, () => scans++), refuseScans(proxies[1]!)]
     const delivered = outage(() => flood(writer))
     await eventually(() => expect(scans).toBeGreaterThan(0))
-    expect(await doctor(nodes)).toContain(`problem: ${nodes[0]} lacks changes`)
+    expect(await doctor(nodes)).toContain(`problem: ${nodes[0]} missed writes that a running process`)
     allowRemoval()
     await delivered
     expect(await doctor(nodes)).toContain(`problem: ${nodes[0]} has lost entries`)

@@ -59,7 +59,7 @@ it.runIf(requireRedis())('the documented rollout script waits until every cache 
   const { code, output } = await end
   expect(code).toBe(0)
   expect(output.match(/^\w+(?= +copies)/gm)).toEqual(['ok', 'ok'])
-  expect(progress).toMatch(/waiting: .* has not been refilled yet/)
+  expect(progress).toMatch(/waiting: .* has not been resynced yet/)
 
   await b.restart()
   for (const name of names) expect([...(await open(name).getMany(KEYS)).values()]).toEqual(KEYS.map(() => 1))

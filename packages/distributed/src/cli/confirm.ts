@@ -20,5 +20,5 @@ export async function confirm(action: string): Promise<void> {
     terminal.question(`This will ${printable(action)}. Continue? [y/N] `, resolve)
   })
   terminal.close()
-  if (!/^y(es)?$/i.test(answer.trim())) throw new CacheConfigError('cancelled: nothing was changed')
+  if (!/^y(es)?$/i.test(answer.trim())) throw new CacheConfigError('canceled: nothing was changed')
 }

@@ -91,7 +91,7 @@ export interface ClusterState {
 
 const NONE = '–'
 
-const LOOKUPS_NOTE = "lookups/s counts keys that the servers look up, mtaio's bookkeeping keys included."
+const LOOKUPS_NOTE = "lookups/s counts keys that the servers look up, including mtaio's bookkeeping keys."
 
 /** Returns the notes shown below the statistics in `mtaio top` and the dashboard. */
 export function notesOf({ caches }: ClusterState): string[] {

@@ -60,7 +60,7 @@ function checkDatabase(database: Database, timeout: number): Finding[] {
   return [
     ...findingsOf('topology', [
       fileSystem === undefined
-        ? ok(`a file with ${entries}, ${path}`)
+        ? ok(`a file with ${entries} at ${path}`)
         : problem(`${path} is on ${fileSystem}, where processes cannot share it safely`, 'use a local disk, or Redis'),
     ]),
     ...findingsOf('latency', permissions.level === 'problem' ? [] : [judgeLock(path, timeout)]),
@@ -79,17 +79,20 @@ function judgePermissions(path: string): CheckResult {
     accessSync(path, constants.R_OK | constants.W_OK)
     accessSync(dirname(path), constants.W_OK)
   } catch {
-    return problem('this user may not write to the file and its folder', "run as the application's user, or chown both")
+    return problem(
+      'this user lacks write permission for the file or its folder',
+      "run as the application's user, or chown both",
+    )
   }
   const isPublic = process.platform !== 'win32' && (statSync(path).mode & constants.S_IROTH) !== 0
-  if (!isPublic) return ok('this user may read and write the file and its folder')
+  if (!isPublic) return ok('this user can read and write the file and its folder')
   return note('the file is readable by every user of this machine', 'chmod 600 it, with its -wal and -shm files')
 }
 
 /** Measures how long it takes to acquire the write lock, and releases the lock immediately. */
 function judgeLock(path: string, timeout: number): CheckResult {
   const fix =
-    'end the transaction of the process that holds it, such as an open sqlite3 shell: fuser names those with the file open'
+    'end the transaction that holds it, such as one in a sqlite3 shell; fuser lists the processes that have the file open'
   const connection = loadDriver()(path, false)
   const began = performance.now()
   try {
@@ -111,9 +114,9 @@ function judgeSpace(path: string): CheckResult[] {
   const { bavail, bsize } = statfsSync(path)
   const free = bavail * bsize
   const usage = `the file takes ${formatByteSize(size + log)}, and its disk has ${formatByteSize(free)} free`
-  const fix = 'free some space, or set maxBytes below what the disk has'
+  const fix = 'free some space, or set maxBytes below the available space'
   const results: CheckResult[] = []
-  if (free === 0) results.push(problem(`${usage}: the cache has to evict to write at all`, fix))
+  if (free === 0) results.push(problem(`${usage}: the cache must evict entries before it can write`, fix))
   else if (size + free >= DEFAULT_MAX_BYTES) results.push(ok(usage))
   else results.push(warning(`${usage}: with the default maxBytes of 1 GB, the cache takes nearly all of it`, fix))
   if (log > LARGE_LOG) {
@@ -125,8 +128,8 @@ function judgeSpace(path: string): CheckResult[] {
 
 function judgeClock(database: Database): CheckResult {
   const ahead = (database.number('SELECT max(written_at) FROM entries') ?? 0) - Date.now()
-  if (ahead < MAX_CLOCK_STEP) return ok("no entry was written later than this machine's clock says it is")
-  const message = `entries were written up to ${formatDuration(ahead / 1000)} in the future: the clock was set back, and they live that much longer`
+  if (ahead < MAX_CLOCK_STEP) return ok('no entries have a timestamp in the future')
+  const message = `entries were written up to ${formatDuration(ahead / 1000)} in the future: the clock was set back, so they expire that much later`
   return warning(message, 'correct the clock, and run mtaio del --all')
 }
 
@@ -143,6 +146,8 @@ function judgePages(database: Database): CheckResult {
 export function judgeSqlite(version: string): CheckResult[] {
   const isFrom = (first: string): boolean => version.localeCompare(first, 'en', { numeric: true }) >= 0
   if (isFrom('3.51.3') || (isFrom('3.50.7') && !isFrom('3.51')) || (isFrom('3.44.6') && !isFrom('3.45'))) return []
-  const message = `this command runs SQLite ${version}, which can damage a file that several processes write to at once`
-  return [warning(message, 'run the application on Node 22.22.3, 24.15 or later, or with better-sqlite3 12.8 or later')]
+  const message = `this command runs SQLite ${version}, which can damage a file that several processes write to concurrently`
+  return [
+    warning(message, 'run the application on Node.js 22.22.3, 24.15, or later, or with better-sqlite3 12.8 or later'),
+  ]
 }

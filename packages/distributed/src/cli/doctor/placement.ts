@@ -49,9 +49,9 @@ export async function findPlacement(
 export function judgePlacement({ apart, error }: Placement): CheckResult {
   if (error === undefined) return ok('the server places keys as the cache expects')
   if (apart.length === 0) {
-    return note(`the placement of keys could not be checked: ${error.message}`, 'fix the other findings first')
+    return note(`key placement could not be checked: ${error.message}`, 'fix the other findings first')
   }
   const which =
     apart.length === SAMPLES.length ? 'all writes fail' : `writes of keys such as ${apart.join(' and ')} fail`
-  return problem(`${which}: ${error.message}`, 'change the hashing policy of the database, or the option namespace')
+  return problem(`${which}: ${error.message}`, 'change the database hashing policy or the namespace option')
 }

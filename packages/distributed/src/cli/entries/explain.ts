@@ -54,10 +54,10 @@ function formatExplanation(explanation: Explanation, now: number): string {
 
 function lifetimeOf({ state, ttl = 0, staleFor, sliding }: Explanation): string {
   if (ttl === Number.POSITIVE_INFINITY) return 'none: it never expires'
-  const left = state === 'live' ? `${formatDuration(ttl)} left` : `would end in ${formatDuration(ttl)}`
-  const parts = [ttl > 0 ? left : `ended ${formatDuration(-ttl)} ago`]
+  const left = state === 'live' ? `${formatDuration(ttl)} left` : `would expire in ${formatDuration(ttl)}`
+  const parts = [ttl > 0 ? left : `expired ${formatDuration(-ttl)} ago`]
   if (sliding) parts.push(`reads renew it to ${formatDuration(sliding)}`)
-  if (staleFor) parts.push(`kept as a stale value for ${formatDuration(staleFor)} after its end`)
+  if (staleFor) parts.push(`kept as a stale value for ${formatDuration(staleFor)} after it expires`)
   return parts.join('; ')
 }
 

@@ -25,7 +25,7 @@ export interface LookedUp {
 export function onlyKeyOf(positionals: readonly string[], command: string): string {
   if (positionals.length === 1) return positionals[0]!
   const problem = positionals.length === 0 ? 'the key is missing' : `one key is expected, not ${positionals.length}`
-  throw new CacheConfigError(`${problem}: run mtaio ${command} KEY --url URL, and quote a key that has spaces`)
+  throw new CacheConfigError(`${problem}: run mtaio ${command} KEY --url URL, and quote the key if it contains spaces`)
 }
 
 export async function lookUp({ client }: OpenStore, names: readonly string[], key: string): Promise<LookedUp> {

@@ -14,7 +14,7 @@ export function formatReport(experiment: Experiment): string {
     ([reason, count]) => `${reason} (${count.toLocaleString('en-US')})`,
   )
   const notes = [
-    ...(isOptimumExact ? [] : ['optimum is approximate, because entries have sizes: the true one may be higher']),
+    ...(isOptimumExact ? [] : ['the optimum is an estimate because entry sizes vary: the true optimum may be higher']),
     ...warnings.map((warning) => `warning: ${warning}`),
   ]
   return [

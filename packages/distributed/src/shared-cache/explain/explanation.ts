@@ -92,9 +92,9 @@ function causeOf(report: KeyReport<StoredEntry>): string {
     case 'expired':
       return expiry
     case 'unreadable':
-      return 'What is stored cannot be read:'
+      return 'The stored value cannot be read:'
     case 'absent':
-      return 'There is no entry: it was never stored or was evicted, or no trace is left of its expiry or deletion.'
+      return 'There is no entry: it was never stored, or it expired, was deleted, or was evicted.'
     default:
       return removalOf(by)
   }
@@ -103,7 +103,7 @@ function causeOf(report: KeyReport<StoredEntry>): string {
 function expiryOf({ by, endedAt, entry }: KeyReport<StoredEntry>): string {
   if (by?.kind === 'tag') return `Its tag '${by.tag}' was expired.`
   const isEarly = endedAt !== undefined && entry !== undefined && endedAt < entry.expiresAt
-  return isEarly ? 'One of its tags was expired.' : 'Its TTL has ended.'
+  return isEarly ? 'One of its tags was expired.' : 'Its TTL has elapsed.'
 }
 
 function removalOf(by: InvalidatedBy | undefined): string {
@@ -118,7 +118,7 @@ function removalOf(by: InvalidatedBy | undefined): string {
       return `It was deleted by the prefix '${by.prefix}'.`
     case 'lost-marker': {
       const owner = by.tag === undefined ? `the namespace '${by.namespace}'` : `its tag '${by.tag}'`
-      return `The marker of ${owner} was evicted or lost, so nothing shows that the entry is still valid.`
+      return `The marker of ${owner} was evicted or lost, so the entry is treated as invalid.`
     }
   }
 }

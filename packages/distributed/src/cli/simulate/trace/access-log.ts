@@ -12,7 +12,7 @@ export const accessLog: Format = {
     if (key !== 0 || size === 0) throw new Error('in an access log, the key is url and the size is bytes')
     const hasSizes = size !== undefined
     return {
-      description: `an access log, key: the URL of each GET and HEAD${hasSizes ? ', size: the bytes sent' : ''}`,
+      description: `an access log, using the URL of each GET and HEAD as the key${hasSizes ? ' and the bytes sent as the size' : ''}`,
       hasSizes,
       read(text: string, _number: number, sink: RequestSink): void {
         const [, method, url, status, bytes = '-'] = REQUEST.exec(text) ?? []

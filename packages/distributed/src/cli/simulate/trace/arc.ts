@@ -32,7 +32,7 @@ export const arc: Format = {
     rejectColumns('an ARC trace', options)
     const firstLine = sample.find(({ text }) => RANGE.test(text))?.number ?? 0
     return {
-      description: 'an ARC trace, key: each block of a range',
+      description: 'an ARC trace, using each block in a range as a key',
       hasSizes: false,
       read(text: string, number: number, sink: RequestSink): void {
         if (isComment(text)) return sink.skip('comments')

@@ -21,7 +21,7 @@ export const keyList: Format = {
         : 'one key per line',
       hasSizes: false,
       ...(mayHaveColumns && {
-        doubt: 'choose the key with --key-column, or use --format keys if each whole line is one',
+        doubt: 'choose the key with --key-column, or use --format keys if each whole line is a key',
       }),
       read(text: string, number: number, sink: RequestSink): void {
         if (!isChosen && isComment(text)) sink.skip('comments')

@@ -25,7 +25,7 @@ export const redisMonitor: Format = {
   open(_sample: readonly Line[], options: TraceOptions): Layout {
     rejectColumns('the output of redis-cli monitor', options)
     return {
-      description: 'redis-cli monitor output, key: that of each GET, MGET, HGET or other read',
+      description: 'redis-cli monitor output, using the keys of GET, MGET, HGET, and other reads',
       hasSizes: false,
       read: readCommand,
     }
