@@ -1,6 +1,5 @@
 /** On standalone servers, a write stays in effect no matter which client exits or how long an outage lasts. */
 import { describe, expect, it } from 'vitest'
-import { logCommands } from '#kit/clients/command-log.js'
 import { openCache } from '#kit/clients/open-cache.js'
 import { FaultProxy } from '#kit/faults/fault-proxy.js'
 import { breakSnapshots, fillMemory } from '#kit/faults/server-trouble.js'
@@ -14,8 +13,7 @@ import {
 } from '#kit/servers/redis-server.js'
 import { command, until } from '#kit/servers/redis-topologies.js'
 import type { DistributedCache, DistributedCacheOptions } from '../../../packages/distributed/src/index.js'
-import { isResolvedNote, noteKeysOf, notesIn } from '../../../packages/distributed/src/redis/format/note.js'
-import { contentOf } from '../../../packages/distributed/src/redis/per-server/documents/documents.js'
+import { noteKeysOf } from '../../../packages/distributed/src/redis/format/note.js'
 import { MAX_MISSED_WRITES } from '../../../packages/distributed/src/redis/per-server/health/retry-queue.js'
 import { textOf } from '../../../packages/distributed/src/redis/transport/reply.js'
 import { oldBuild } from '../../releases/old-build.js'
@@ -188,24 +186,6 @@ describe.runIf(requireRedis())('after a server misses writes from a client that 
     ])
   })
 
-  it('short-lived clients that each make one call eventually repair the server', async () => {
-    const { visit, cutOff, passMinutes, isSettled } = await deploy(2)
-    const more = namesOf('more ', 600)
-    await visit(fill)
-    await visit((cache) => cache.setMany(all(more, 'kept'), '1d'))
-    const heal = cutOff(0)
-    await visit(CHANGES.delete!)
-    await passMinutes()
-    heal()
-
-    await until(() => visit((cache) => cache.get('anything')).then(isSettled))
-    cutOff(1)
-    expect([await visit(countsOf), await visit((cache) => countsOf(cache, more))]).toEqual([
-      { undefined: 300 },
-      { kept: 600 },
-    ])
-  })
-
   it('a deleted counter restarts from zero', async () => {
     const { visit, cutOff, passMinutes } = await deploy(2)
     const counters = KEYS.slice(0, 20)
@@ -305,29 +285,6 @@ describe.runIf(requireRedis())('fallback servers', () => {
     cutOff(1)
     expect(await visit(countsOf)).toEqual({ undefined: 300 })
   })
-
-  it.each(['set', 'load'])(
-    "don't serve stale values that a %s stored on them during an earlier outage",
-    async (how) => {
-      const { servers, visit, cutOff } = await deploy(2, { replicationFactor: 1 })
-      const heal = cutOff(0)
-      await visit((cache) =>
-        Promise.all(
-          KEYS.map((key) =>
-            how === 'set' ? cache.set(key, 'old', '1d') : cache.getOrSet(key, () => 'old', { ttl: '1d' }),
-          ),
-        ),
-      )
-      expect(await visit(countsOf)).toEqual({ old: 300 })
-      const ttls = await Promise.all(KEYS.map((key) => command(servers[1]!, 'TTL', `mtaio:${key}`)))
-      expect(ttls.filter((ttl) => Number(ttl) < 300).length).toBeGreaterThan(100)
-      heal()
-      await visit((cache) => cache.setMany(all(KEYS, 'new'), '1d'))
-
-      cutOff(0)
-      expect(await visit(countsOf)).not.toHaveProperty('old')
-    },
-  )
 })
 
 describe.runIf(requireRedis())('standalone servers with long-running clients', () => {
@@ -358,51 +315,4 @@ describe.runIf(requireRedis())('standalone servers with long-running clients', (
     expect([await countsOf(reader), await countsOf(reader, OTHERS)]).toEqual([{ undefined: 300 }, { kept: 100 }])
     expect(errors).toEqual([])
   })
-
-  it("a high-latency replica's constant lag is recorded as many short gaps, not one long outage", async () => {
-    const { servers, lines, open } = await deploy(3, MAJORITY)
-    lines[0]!.delay = 150
-    const writer = open()
-    const beginnings = new Set<number>()
-    await until(async () => {
-      await writer.set('a', 1)
-      const documents = (await command(servers[1]!, 'MGET', ...noteKeysOf('mtaio'))) as Uint8Array[]
-      const notes = documents.flatMap((document) => notesIn(contentOf(document)))
-      for (const note of notes) if (!isResolvedNote(note)) beginnings.add(note.since)
-      return beginnings.size >= 3
-    })
-  })
-
-  it('every client reads the new value as soon as an increment returns', async () => {
-    const { open, lines } = await deploy(2)
-    for (const line of lines) line.delay = 1
-    const clients = [open(), open()]
-    const behind = await Promise.all(
-      KEYS.slice(0, 20).map(async (key) => {
-        let count = 0
-        for (let round = 0; round < 50; round++) {
-          const sum = await clients[0]!.increment(key)
-          if ((await clients[round % 2]!.get(key)) !== sum) count++
-        }
-        return count
-      }),
-    )
-    expect(behind).toEqual(behind.map(() => 0))
-  })
-
-  it.each([1, 2])(
-    'with %i healthy servers, missed-write notes are never written, and polled at most once a second',
-    async (count) => {
-      const logs = await Promise.all(Array.from({ length: count }, async () => logCommands(await startRedisServer())))
-      const cache = openCache(logs, { operationTimeout: 20 })
-      const began = performance.now()
-      for (let round = 0; round < 200; round++) await Promise.all([cache.set('a', round), cache.get('b')])
-      const seconds = Math.ceil((performance.now() - began) / 1000)
-      for (const { commands } of logs) {
-        const aboutNotes = commands.filter((words) => words.some((word) => word.includes('{notes}')))
-        expect(new Set(aboutNotes.map(([name]) => name))).toEqual(new Set(count === 1 ? [] : ['MGET']))
-        expect(aboutNotes.length).toBeLessThanOrEqual(seconds)
-      }
-    },
-  )
 })

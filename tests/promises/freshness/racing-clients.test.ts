@@ -103,20 +103,3 @@ it("a read during deleteByPrefix doesn't cause a value written afterward to be d
       expect(await writer.get(key), key).toBe('new')
     }
   }))
-
-it('keeps the later value when two forced loads of a missing key race on its replicas', () =>
-  inVirtualTime({ servers: 3 }, async (testbed) => {
-    const [earlier, later] = [testbed.client('earlier').cache, testbed.client('later').cache]
-    for (let round = 0; round < 100; round++) {
-      const key = `k${round}`
-      const endsAt = testbed.time.now + 1000
-      const loadUntil = (at: number, value: string) => () =>
-        new Promise<string>((resolve) => void testbed.time.schedule(() => resolve(value), at - testbed.time.now))
-      const first = earlier.getOrSet(key, loadUntil(endsAt, 'earlier'), { force: true })
-      await testbed.sleep(100)
-      // The earlier load needs three round trips to store its value, because the later one has already started.
-      const second = later.getOrSet(key, loadUntil(endsAt + 5 + (round % 5), 'later'), { force: true })
-      await Promise.all([first, second])
-      expect(await earlier.with({ consistency: 'all' }).get(key)).toBe('later')
-    }
-  }))

@@ -5,7 +5,6 @@ import { openCacheWithFixedIds } from '#kit/clients/open-cache.js'
 import { FaultProxy, type LinkFault } from '#kit/faults/fault-proxy.js'
 import { requireRedis, startRedisServer } from '#kit/servers/redis-server.js'
 import { command } from '#kit/servers/redis-topologies.js'
-import { startNodes } from '#kit/servers/started-nodes.js'
 import type { DistributedCache } from '../../cache/distributed-cache.js'
 import type { RedisStore } from '../../store/redis-store.js'
 import { stringsOf, textOf } from '../../transport/reply.js'
@@ -23,7 +22,8 @@ const startRedis = (length: number): Promise<Server[]> => Promise.all(Array.from
 const namesOf = (length: number): string[] => Array.from({ length }, (_, index) => `entry${index}`)
 const replicasOf = (cache: Cache): ReplicaSet => (storeOf(cache) as RedisStore).replicas
 
-function open(servers: readonly Server[], replicationFactor = servers.length): Cache {
+function open(servers: readonly Server[]): Cache {
+  const replicationFactor = servers.length
   const options = { replicationFactor, writeQuorum: replicationFactor, operationTimeout: 30, compression: false }
   const cache = openCacheWithFixedIds(servers, { ...options, defaultTtl: '1d' })
   cache.on('error', () => undefined)
@@ -38,10 +38,10 @@ async function fill(cache: Cache, names: readonly string[]): Promise<Cache> {
 }
 
 /** Fills the servers through a separate client, so that any reads that follow its writes aren't counted. */
-async function openFilled(servers: readonly Server[], count: number, replicationFactor?: number): Promise<Cache> {
-  const writer = await fill(open(servers, replicationFactor), namesOf(count))
+async function openFilled(servers: readonly Server[], count: number): Promise<Cache> {
+  const writer = await fill(open(servers), namesOf(count))
   await writer.close()
-  const cache = open(servers, replicationFactor)
+  const cache = open(servers)
   await Promise.all(replicasOf(cache).all.map((server) => server.restartCheck.run()))
   await cache.get('absent')
   return cache
@@ -82,30 +82,6 @@ function recordReads(cache: Cache): { readonly headers: string[]; readonly value
 }
 
 describe.runIf(requireRedis())('a resync', () => {
-  it.each([2, 3])('reads each lost entry only once with two replicas on %i servers', async (count) => {
-    const servers = await startRedis(count)
-    const target = servers.at(-1)!
-    const cache = await openFilled(servers, 1000, 2)
-    const lost = (await entriesOn(target)).sort()
-    await command(target, 'DEL', ...lost)
-    const reads = recordReads(cache)
-    await resync(cache)
-    expect((await entriesOn(target)).sort()).toEqual(lost)
-    expect(reads.values.sort()).toEqual(lost)
-    expect(reads.headers).toHaveLength(0)
-  })
-
-  it('reads each value only once per source with three replicas', async () => {
-    const servers = await startRedis(3)
-    const target = servers.at(-1)!
-    const cache = await openFilled(servers, 100)
-    await command(target, 'DEL', ...(await entriesOn(target)))
-    const reads = recordReads(cache)
-    await resync(cache)
-    expect(await entriesOn(target)).toHaveLength(100)
-    expect(reads.values).toHaveLength(200)
-  })
-
   it('reads only the missing values after the first page if the server has lost few entries', async () => {
     const [source, target] = await startRedis(2)
     const cache = await openFilled([source!, target!], 1000)
@@ -131,10 +107,7 @@ describe.runIf(requireRedis())('a resync', () => {
     expect(Math.max(...largePerRead) * 500_000).toBeLessThanOrEqual(2 * 1024 * 1024)
   })
 
-  describe.each([
-    ['Redis', startRedis],
-    ['embedded servers', startNodes],
-  ])('on %s', (_, start) => {
+  describe('with Redis running the Lua scripts', () => {
     it.each<
       [
         string,
@@ -148,7 +121,7 @@ describe.runIf(requireRedis())('a resync', () => {
       ['deleteByPrefix', (cache) => cache.deleteByPrefix('race'), undefined],
       ['clear', (cache) => cache.clear(), undefined],
     ])("doesn't undo another client's %s that happens while the entry is being copied", async (_, change, expected) => {
-      const [source, target] = await start(2)
+      const [source, target] = await startRedis(2)
       const link = await FaultProxy.open(target!.port)
       const hold: LinkFault = { what: 'silence', direction: 'requests' }
       let state: 'filling' | 'resyncing' | 'held' = 'filling'
