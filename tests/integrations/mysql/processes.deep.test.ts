@@ -1,13 +1,9 @@
 /** Runs followers in separate processes, the only way for a test to control which copy of the library starts first. */
-import { execFile } from 'node:child_process'
-import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
-import { promisify } from 'node:util'
 import { DistributedCache } from '@mtaio/distributed'
-import { build } from 'esbuild'
 import { expect, it, onTestFinished } from 'vitest'
-import { requireRedis, startRedisServer, temporaryFolder } from '#kit/servers/redis-server.js'
-import { workspaceAlias } from '../../../scripts/lib/sources.mjs'
+import { runScript } from '#kit/clients/run-script.js'
+import { IPV6_FIRST } from '#kit/faults/fake-dns.js'
+import { requireRedis, startRedisServer } from '#kit/servers/redis-server.js'
 import { oldBuild } from '../../releases/old-build.js'
 import { BLOG_TABLES, HAS_POSTGRES, usePostgres } from '../postgres/database.js'
 import { onBothServers, probeBlog, RENAME_ADA } from './database.js'
@@ -21,27 +17,24 @@ const PRELUDE = `
   const tables = ${JSON.stringify(BLOG_TABLES)}
 `
 
-/**
- * Bundles a script with the sources, runs it until its process exits on its own, and returns the JSON that it printed.
- */
-async function run(script: string): Promise<unknown> {
-  const outfile = join(temporaryFolder(), 'script.mjs')
-  await build({
-    stdin: { contents: PRELUDE + script, resolveDir: fileURLToPath(new URL('.', import.meta.url)) },
-    outfile,
-    bundle: true,
-    platform: 'node',
-    format: 'esm',
-    banner: {
-      js: "import { createRequire as requireFrom } from 'node:module'; const require = requireFrom(import.meta.url)",
-    },
-    alias: workspaceAlias,
-    external: ['file:*'],
-  })
-  return JSON.parse((await promisify(execFile)(process.execPath, [outfile], { timeout: 60_000 })).stdout)
+function run(script: string): Promise<unknown> {
+  return runScript(PRELUDE + script)
 }
 
 onBothServers(({ open }) => {
+  it.each(['mysql2', 'mysql2/promise'])(
+    "a script that uses %s exits if the host's first address is refused",
+    async (driver) => {
+      const url = (await open()).url.replace('127.0.0.1', 'database.test')
+      const stats = await run(`
+      ${IPV6_FIRST}
+      import driver from '${driver}'
+      const db = await followMysql(new TTLCache(), { tables, connect: () => driver.createConnection('${url}') })
+      console.log(JSON.stringify(db.getStats()))`)
+      expect(stats).toMatchObject({ polls: 1 })
+    },
+  )
+
   it.runIf(requireRedis())(
     "a script resumes from another process's cursor, and exits without calling close()",
     async () => {
