@@ -42,4 +42,6 @@ process.once('SIGTERM', async () => {
   await new Promise((resolve) => server.close(resolve))
   // This event fires once the remaining handlers have finished.
   process.once('beforeExit', () => cache.close())
+  // Connecting to an unreachable cache server can delay `beforeExit` for minutes, so limit the wait.
+  setTimeout(() => cache.close(), 5000).unref()
 })

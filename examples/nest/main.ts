@@ -133,4 +133,6 @@ process.once('SIGTERM', async () => {
   await app.close()
   await app.get<Follower>('FOLLOWER').close()
   await closeDatabase(app.get<Database>('DATABASE'))
+  // Connecting to an unreachable cache server can delay `beforeExit` for minutes, so limit the wait.
+  setTimeout(() => cache.close(), 5000).unref()
 })

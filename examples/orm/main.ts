@@ -96,4 +96,6 @@ process.once('SIGTERM', async () => {
   // Close the cache last, because a handler whose client has left may still be writing.
   process.once('beforeExit', () => cache.close())
   await database.destroy()
+  // Connecting to an unreachable cache server can delay `beforeExit` for minutes, so limit the wait.
+  setTimeout(() => cache.close(), 5000).unref()
 })

@@ -2,7 +2,9 @@
 import { existsSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { expect, it, onTestFinished } from 'vitest'
+import { dropPackets, SHORT_BACKLOG } from '#kit/faults/dropped-packets.js'
 import { requirePostgres, startPostgres } from '#kit/servers/postgres-server.js'
+import { startRedisServer } from '#kit/servers/redis-server.js'
 import { KINDS, startDistantRedis } from '../../integrations/adapters/shared-cache.js'
 import { keepBusy, startServer } from '../../integrations/frameworks/server.js'
 
@@ -65,25 +67,36 @@ it.runIf(requirePostgres())('the NestJS example returns the new row after an upd
 it.runIf(KINDS.includes('Redis') && requirePostgres()).each([
   ['express/server.js', '/missing', 404],
   ['nest/dist/main.js', '/users/7', 200],
-])('%s exits cleanly on SIGTERM under keep-alive traffic, and survives a Redis outage', async (file, path, status) => {
-  // The tests above compile the NestJS example, unless they were filtered out.
-  if (!existsSync(`${root}examples/${file}`)) await start('nest')
-  const redis = await startDistantRedis()
-  onTestFinished(() => redis.stop())
-  const DATABASE_URL = file.startsWith('nest') ? (await startPostgres()).url() : undefined
-  const env = { ...process.env, PORT: '0', NODES: redis.address, DATABASE_URL }
-  const run = () => {
-    const server = startServer(process.execPath, [`examples/${file}`], { cwd: root, env })
-    onTestFinished(server.stop)
-    return server
-  }
-  const first = run()
-  await keepBusy((await first.url) + path)
-  expect(await first.terminate()).toBe(0)
+])(
+  '%s exits cleanly on SIGTERM under keep-alive traffic, and while Redis is down or unreachable',
+  async (file, path, status) => {
+    // The tests above compile the NestJS example, unless they were filtered out.
+    if (!existsSync(`${root}examples/${file}`)) await start('nest')
+    const redis = await startDistantRedis()
+    onTestFinished(() => redis.stop())
+    const DATABASE_URL = file.startsWith('nest') ? (await startPostgres()).url() : undefined
+    const env = { ...process.env, PORT: '0', NODES: redis.address, DATABASE_URL }
+    const run = () => {
+      const server = startServer(process.execPath, [`examples/${file}`], { cwd: root, env })
+      onTestFinished(server.stop)
+      return server
+    }
+    const first = run()
+    await keepBusy((await first.url) + path)
+    expect(await first.terminate()).toBe(0)
 
-  const second = run()
-  const url = await second.url
-  await redis.stop()
-  expect((await fetch(url + path)).status).toBe(status)
-  expect(await second.terminate()).toBe(0)
-})
+    const second = run()
+    const url = await second.url
+    await redis.stop()
+    expect((await fetch(url + path)).status).toBe(status)
+    expect(await second.terminate()).toBe(0)
+
+    const unreachable = await startRedisServer({ args: SHORT_BACKLOG })
+    env.NODES = `127.0.0.1:${unreachable.port}`
+    const third = run()
+    await third.url
+    await dropPackets(unreachable)
+    expect((await fetch((await third.url) + path)).status).toBe(status)
+    expect(await third.terminate()).toBe(0)
+  },
+)
