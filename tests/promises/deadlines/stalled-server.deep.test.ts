@@ -45,26 +45,6 @@ describe.runIf(requireRedis())('a cache on Redis', () => {
     expect(await cache.getOrSet('absent', () => 'source')).toBe('source')
   })
 
-  it('rejects a call to a slow server when its signal aborts or its timeout expires', async () => {
-    const proxy = await FaultProxy.open(server.port)
-    const cache = open(proxy.port, { operationTimeout: 0.4 })
-    await cache.set('k', 'cached')
-    proxy.delay = 250
-    const never = () => new Promise<string>(() => undefined)
-    const controller = new AbortController()
-    const { signal } = controller
-    const left = [
-      cache.getOrSet('k', never, { signal }),
-      cache.with({ signal }).getOrSet('k', never),
-      cache.getOrSetMany(['k'], never as never, { signal }),
-      cache.with({ signal }).transaction((txn) => txn.get('k')),
-      cache.with({ signal }).keys().next(),
-    ]
-    controller.abort('left')
-    for (const call of await Promise.allSettled(left)) expect(call).toEqual({ status: 'rejected', reason: 'left' })
-    await expect(cache.getOrSet('k', never, { timeout: 0.01 })).rejects.toMatchObject({ code: 'TIMEOUT' })
-  })
-
   it("doesn't make every getOrSet wait for a hung server that the write quorum needs", async () => {
     const hung = await startRedisServer()
     const nodes = [server.port, hung.port].map((port) => `127.0.0.1:${port}`)

@@ -55,6 +55,17 @@ describe.runIf(requireRedis())('in a heap of 256 MB', { timeout: 240_000 }, () =
     expect([await loggedIn(), await cache.get('bystander'), await cache.get('n59999')]).toEqual([20, 1, undefined])
   })
 
+  it('55,000 concurrent sets with five tags of their own all succeed', async () => {
+    const { run, loggedIn } = await deploy(120)
+    const printed = await run(`
+      const codes = new Set()
+      const onError = ({ code }) => codes.add(code)
+      const tagsOf = (key) => ['a', 'b', 'c', 'd', 'e'].map((letter) => letter + key)
+      await Promise.all(entries(55_000, 20).map(([key, value]) => cache.set(key, value, { tags: tagsOf(key) }).catch(onError)))
+      console.log(cache.getStats().sets, ...codes)`)
+    expect([printed, await loggedIn()]).toEqual(['55000', 20])
+  })
+
   it.each([
     ['a setMany of 3,000 values of 20 kB', 'cache.setMany(entries(3000, 20_000))', 3_000_000],
     ['one value of 55 MB', 'cache.set(...entries(1, 55_000_000)[0])', 100_000],

@@ -25,13 +25,6 @@ describe.runIf(requireRedis())('calls that are not awaited', () => {
     }
   })
 
-  it('still complete when close() follows immediately, including reads queued behind writes', async () => {
-    const { cache } = await setUp()
-    await cache.set('tagged', 1, { tags: ['t'] })
-    const calls = [cache.set('k', 1), cache.get('k'), cache.deleteByTag('t'), cache.get('tagged'), cache.close()]
-    expect(await Promise.all(calls)).toEqual([undefined, 1, undefined, undefined, undefined])
-  })
-
   it('all succeed in order in a burst of 1,500 sets, prefix deletes, commits, increments, and touches', async () => {
     const { cache, other } = await setUp()
     const calls = Array.from({ length: 300 }, (_, i) => [

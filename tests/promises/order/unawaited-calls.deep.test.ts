@@ -36,22 +36,6 @@ describe.runIf(requireRedis())('a cache on Redis', () => {
     ])
   })
 
-  it('preserves call order when an earlier write has to compress its value', async () => {
-    const cache = open(server.port, { compression: true })
-    const large = 'large'.repeat(10_000)
-    const followers: [() => Promise<unknown>, unknown][] = [
-      [() => cache.set('k', 'small'), 'small'],
-      [() => cache.delete('k'), undefined],
-      [() => cache.deleteByTag('t'), undefined],
-      [() => cache.clear(), undefined],
-      [() => cache.touch('k', 60), large],
-    ]
-    for (const [follow, expected] of followers) {
-      const [, , read] = await Promise.all([cache.set('k', large, { tags: ['t'] }), follow(), cache.get('k')])
-      expect([read, await cache.get('k')]).toEqual([expected, expected])
-    }
-  })
-
   it("completes in-flight writes when it's closed", async () => {
     const [cache, other] = [open(), open()]
     await other.set('old', 1)

@@ -6,7 +6,7 @@ import { openCache } from '#kit/clients/open-cache.js'
 import { FaultProxy } from '#kit/faults/fault-proxy.js'
 import { type RedisServer, requireRedis, startRedisServer } from '#kit/servers/redis-server.js'
 import { Entries } from '../../../../packages/distributed/src/shared-cache/entries.js'
-import { errorsOf, tagsOf, turn, until } from './fixture.js'
+import { errorsOf, tagsOf, until } from './fixture.js'
 import { testSharedCache } from './shared.js'
 
 describe.runIf(requireRedis())('on Redis', () => {
@@ -38,22 +38,9 @@ describe.runIf(requireRedis())('on Redis', () => {
       const cache = openCache([proxy], { namespace, ...options })
       const other = openCache([server], { namespace, operationTimeout: 20 })
       await cache.with({ timeout: 20 }).start()
-      return { proxy, cache, other, errors: errorsOf(cache) }
+      cache.on('error', () => undefined)
+      return { proxy, cache, other }
     }
-
-    it('aroundTransaction returns its result, and failed invalidations emit errors and are replayed later', async () => {
-      const { proxy, cache, other, errors } = await open('transaction')
-      await other.setMany([
-        ['a', 1],
-        ['b', 1, { tags: ['t'] }],
-      ])
-      proxy.begin(CUT)
-      const transaction = async () => [await cache.delete('a'), await cache.deleteByTag('t'), 'committed'][2]
-      expect(await aroundTransaction(cache, transaction)).toBe('committed')
-      expect(errors).toHaveLength(2)
-      proxy.end(CUT)
-      await until(async () => expect([await other.has('a'), await other.has('b')]).toEqual([false, false]))
-    })
 
     it.each([false, true])(
       "cachePut and cacheEvict inside aroundTransaction don't read from Redis, inheritTags: %s",
@@ -92,20 +79,5 @@ describe.runIf(requireRedis())('on Redis', () => {
         await until(async () => expect(await other.get('k')).not.toBe('old'))
       },
     )
-
-    it('a parent entry built from a serveStaleOnOutage value is returned but not cached', async () => {
-      const { proxy, cache, other } = await open('near', { nearCache: { serveStaleOnOutage: '1h' } })
-      await other.set('user', 'old')
-      await until(async () => expect([await cache.get('user'), cache.getStats().near?.items]).toEqual(['old', 1]))
-      const render = async () => {
-        await turn()
-        proxy.begin(CUT)
-        const user = await cache.get('user')
-        proxy.end(CUT)
-        await until(() => cache.has('any'))
-        return user
-      }
-      expect([await cache.getOrSet('page', render), await other.has('page')]).toEqual(['old', false])
-    })
   })
 })

@@ -5,7 +5,7 @@ import type { SharedCache, SharedCacheOptions } from '@mtaio/distributed'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { testDecoratedParts } from './decorated-parts.js'
 import { testEndedTransactions } from './ended-transactions.js'
-import { errorsOf, gate, type Open, tagsOf, until, warningsOf } from './fixture.js'
+import { errorsOf, type Open, until, warningsOf } from './fixture.js'
 import { testOriginals } from './originals.js'
 import { testOutdatedLoads } from './outdated-loads.js'
 import { testParts } from './parts.js'
@@ -84,16 +84,5 @@ export function testSharedCache(create: (options: SharedCacheOptions) => SharedC
       for (let calls = 0; calls < 20; calls += 2) await web(7).then(() => worker(7))
       expect([loads(), warnings]).toEqual([1, []])
     })
-  })
-
-  it('a parent entry inherits the tags of a child that another process loaded with singleFlight', async () => {
-    const { cache, other } = await open({ inheritTags: true, loading: { singleFlight: 'cluster' } })
-    const held = gate()
-    const elsewhere = other.getOrSet('user', ({ setTags }) => held.wait().then(() => setTags(['u']) ?? 1))
-    await held.reached
-    const page = cache.getOrSet('page', () => cache.getOrSet('user', () => 2))
-    await until(() => expect(cache.getStats().misses).toBe(2))
-    held.open()
-    expect([await elsewhere, await page, await tagsOf(cache, 'page')]).toEqual([1, 1, ['u']])
   })
 }

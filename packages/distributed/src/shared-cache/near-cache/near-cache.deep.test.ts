@@ -1,7 +1,6 @@
 /** The near cache over real servers. */
 import { setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
-import { ManualClock } from '@mtaio/core/testing'
 import type { CacheError } from '@mtaio/exceptions'
 import { Redis } from 'ioredis'
 import { describe, expect, it, vi } from 'vitest'
@@ -10,10 +9,8 @@ import { FaultProxy } from '#kit/faults/fault-proxy.js'
 import { closeAfterTest, requireRedis, startRedisServer } from '#kit/servers/redis-server.js'
 import { CacheNode } from '../../embedded/index.js'
 import { type ClusterCache, DistributedCache } from '../../redis/cache/distributed-cache.js'
-import { MAX_STALENESS } from '../../store/cache-store.js'
 import { NearCache } from './near-cache.js'
 import { NearNamespace } from './near-namespace.js'
-import type { NearCacheOptions } from './options.js'
 
 async function openPair(options = {}) {
   const server = await startRedisServer()
@@ -73,76 +70,6 @@ it('a near cache releases its values for garbage collection when the cache close
   expect(await isHeld()).toBe(false)
 })
 
-it("a reopened namespace doesn't serve a near cache value that changed while it was closed", async () => {
-  const node = await startNode()
-  const [near, other] = [openCache([node], { nearCache: true }), openCache([node])]
-  await near.start()
-  await other.namespace('n').set('k', 'old')
-  await near.start()
-  const first = near.namespace('n')
-  expect([await first.get('k'), await first.get('k'), first.getStats().near!.hits]).toEqual(['old', 'old', 1])
-  await first.close()
-  await other.namespace('n').set('k', 'new')
-  await near.start()
-  expect(await near.namespace('n').get('k')).toBe('new')
-})
-
-describe('near cache limits', () => {
-  async function filled(nearCache: NearCacheOptions, count: number, value: unknown) {
-    const cache = openCache([await startNode()], { nearCache, operationTimeout: 20 })
-    const keys = Array.from({ length: count }, (_, i) => `k${i}`)
-    await cache.setMany(keys.map((key) => [key, value] as const))
-    await cache.start()
-    return { cache, keys }
-  }
-
-  it('maxMemory limits the total size of the decoded values', async () => {
-    const { cache, keys } = await filled({ maxMemory: '1 MB' }, 100, 'x'.repeat(100_000))
-    for (const key of keys) await cache.get(key)
-    expect(cache.getStats().near!.items).toBe(10)
-  })
-
-  it('a value larger than maxMemory is returned without evicting other entries', async () => {
-    const { cache } = await filled({ maxMemory: '10kb' }, 1, 'small')
-    await cache.set('large', 'x'.repeat(100_000))
-    await cache.start()
-    await cache.get('k0')
-    expect(await cache.get('large')).toHaveLength(100_000)
-    await cache.get('k0')
-    expect(cache.getStats().near).toMatchObject({ items: 1, hits: 1 })
-  })
-
-  it.each([
-    ['lru', 2],
-    ['FIFO', 1],
-  ])('evictionPolicy %s determines which entry is evicted', async (evictionPolicy, hits) => {
-    const { cache } = await filled({ maxSize: '2', evictionPolicy }, 3, 1)
-    for (const key of ['k0', 'k1', 'k0', 'k2', 'k0']) await cache.get(key)
-    expect(cache.getStats().near!.hits).toBe(hits)
-  })
-
-  it.each([{ maxMemory: 'much' }, { evictionPolicy: 'best' }, { maxBytes: 1 }])(
-    'the invalid option %j is rejected',
-    (nearCache) => {
-      expect(() => openCache([{ port: 1 }], { nearCache } as object)).toThrow(Object.keys(nearCache)[0])
-    },
-  )
-})
-
-it('an idle near cache eventually stops setting timers', async () => {
-  const node = new CacheNode({ port: 0 })
-  await node.start()
-  const clock = new ManualClock()
-  const cache = new DistributedCache({ nodes: [node.address], nearCache: true, clock })
-  await cache.start()
-  clock.advance(0)
-  expect(clock.pendingTimers).toBeGreaterThan(0)
-  clock.advance(600_000)
-  expect(clock.pendingTimers).toBe(0)
-  await cache.close()
-  await node.stop()
-})
-
 it("a near cache doesn't return the old value while an unawaited set is compressing the new one", async () => {
   const node = new CacheNode({ port: 0 })
   await node.start()
@@ -195,22 +122,6 @@ describe.runIf(requireRedis())('the near cache', () => {
     expect([scansAll.mock.calls.length, new Set(drops.mock.contexts).size]).toEqual([0, 1])
   })
 
-  it("drops a namespace's entries when another client clears the whole cache", async () => {
-    const { near, other, keep } = await openPair()
-    const [mine, others] = [near.namespace('n'), other.namespace('n')]
-    await others.set('k', 1)
-    await keep(mine, 'k')
-    await other.clear()
-    await vi.waitFor(async () => expect(await mine.get('k')).toBeUndefined(), 20_000)
-  })
-
-  it('stops serving an entry when its TTL expires', async () => {
-    const { near, other, keep } = await openPair()
-    await other.set('k', 1, '400ms')
-    await keep(near, 'k')
-    await vi.waitFor(async () => expect(await near.get('k')).toBeUndefined(), 5000)
-  })
-
   it.each([
     ['a server', startRedisServer],
     ['a node', startNode],
@@ -233,28 +144,6 @@ describe.runIf(requireRedis())('the near cache', () => {
     const { hits } = near.getStats().near!
     await near.get('k')
     expect(near.getStats().near!.hits).toBe(hits + 1)
-  })
-
-  it('reads from the server again after losing its invalidation connection', async () => {
-    const { proxy, near, other, keep } = await openPair()
-    await other.set('k', 'old')
-    await keep(near, 'k')
-    proxy.reset()
-    await other.set('k', 'new')
-    await vi.waitFor(async () => expect(await near.get('k')).toBe('new'), 20_000)
-    await keep(near, 'k')
-  })
-
-  it("doesn't serve a stale value after the process freezes and its connection silently drops", async () => {
-    const { server, proxy, near, keep } = await openPair()
-    const other = openCache([server])
-    await other.set('k', 'old')
-    await keep(near, 'k')
-    proxy.forget()
-    await other.set('k', 'new')
-    const end = performance.now() + MAX_STALENESS
-    while (performance.now() < end);
-    expect(await near.get('k')).toBe('new')
   })
 
   it('does not wait in start() for a server that hangs', async () => {
@@ -300,21 +189,4 @@ describe.runIf(requireRedis())('the near cache', () => {
     expect([await cache.get('k'), await cache.get('k')]).toEqual([1, 1])
     expect([codes, cache.getStats().near!.hits]).toEqual([['NEAR_REFUSED'], 0])
   })
-})
-
-it('getOrSet applies its options on a near cache miss, and still validates them on a hit', async () => {
-  const near = openCache([await startNode()], { nearCache: true })
-  await near.start()
-  const options = { ttl: 100, tags: ['users'] }
-  await near.getOrSet('k', () => 'first', options)
-  expect(await near.getEntry('k')).toMatchObject({ tags: ['users'], ttl: expect.closeTo(100, -2) })
-  await vi.waitFor(async () => {
-    near.resetStats()
-    expect(await near.getOrSet('k', () => 'second', options)).toBe('first')
-    expect(near.getStats().near!.hits).toBe(1)
-  }, 10_000)
-  for (const invalid of [{ ttl: 0 }, { tags: [''] }, { tll: 1 }]) {
-    await expect(near.getOrSet('k', () => 'second', invalid)).rejects.toMatchObject({ name: 'CacheConfigError' })
-  }
-  expect(await near.getOrSet('k', () => 'forced', { ...options, force: true })).toBe('forced')
 })

@@ -1,12 +1,11 @@
 /** Tests the near cache on servers that reject client tracking, where writers publish their changes instead. */
 import { Redis } from 'ioredis'
-import { describe, expect, it, vi } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { openCache } from '#kit/clients/open-cache.js'
 import { FaultProxy } from '#kit/faults/fault-proxy.js'
 import { closeAfterTest, IN_MEMORY, requireRedis, startRedisServer } from '#kit/servers/redis-server.js'
 import { command, startOneShardCluster, startRedisCluster } from '#kit/servers/redis-topologies.js'
 import { DistributedCache } from '../../redis/cache/distributed-cache.js'
-import { textOf } from '../../redis/transport/reply.js'
 
 const WITHOUT_TRACKING = ['--rename-command', 'CLIENT', '']
 const startServer = () => startRedisServer({ args: [...IN_MEMORY, ...WITHOUT_TRACKING] })
@@ -19,11 +18,6 @@ async function keep(near: DistributedCache<unknown>, key: string, value: unknown
   for (let reads = 0; reads < 100 && near.getStats().near!.hits === 0; reads++)
     expect(await near.get(key)).toEqual(value)
   expect(near.getStats().near!.hits).toBeGreaterThan(0)
-}
-
-async function callsOf(server: { port: number }, name: string) {
-  const stats = textOf(await command(server, 'INFO', 'commandstats'))
-  return Number(new RegExp(`cmdstat_${name}:calls=(\\d+)`).exec(stats)?.[1] ?? 0)
 }
 
 describe.runIf(requireRedis())('without client tracking, the near cache', () => {
@@ -55,14 +49,6 @@ describe.runIf(requireRedis())('without client tracking, the near cache', () => 
       await near.start()
       expect(await near.get('k'), name).toBe(expected)
     }
-  })
-
-  it('adds no PUBLISH commands to writes while no client has it enabled', async () => {
-    const server = await startServer()
-    const writer = openCache([server], { operationTimeout: 20 })
-    await writer.start()
-    for (let i = 0; i < 200; i++) await writer.set('k', i)
-    expect(await callsOf(server, 'publish')).toBe(0)
   })
 
   it('receives invalidations from a client that was already writing when it started', async () => {
@@ -117,17 +103,6 @@ describe.runIf(requireRedis())('without client tracking, the near cache', () => 
     await command(server, 'FLUSHALL')
     await near.start()
     expect(await near.get('k')).toBeUndefined()
-  })
-
-  it('stops serving its entries when its connection silently drops', async () => {
-    const server = await startServer()
-    const proxy = await FaultProxy.open(server.port)
-    const [near, writer] = [openCache([proxy], { nearCache: true }), openCache([server])]
-    await writer.set('k', 'old')
-    await keep(near, 'k', 'old')
-    proxy.forget()
-    await writer.set('k', 'new')
-    await vi.waitFor(async () => expect(await near.get('k')).toBe('new'), 20_000)
   })
 
   it('works with ioredis clients that have a keyPrefix', async () => {

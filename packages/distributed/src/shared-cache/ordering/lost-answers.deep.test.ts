@@ -1,6 +1,3 @@
-// @vitest-environment-options { "needsSqlite": true }
-/** Seeded model tests of a hot key, on a store that loses responses and retries writes, as the Redis store does. */
-import { TTLCache } from '@mtaio/core'
 import { CacheConnectionError } from '@mtaio/exceptions'
 import { expect, it } from 'vitest'
 import { tempPath } from '#kit/clients/cache-files.js'
@@ -66,42 +63,3 @@ it.each(SEEDS)(
     expect(await clients[0]!.get('k')).toBeLessThanOrEqual(sums.length)
   },
 )
-
-it.each(SEEDS)('a stream of overlapping calls returns the same results as a local cache (seed %i)', async (seed) => {
-  const random = randomBelow(seed)
-  const { cache } = openGatedCache(
-    () => turnsOfTheLoop(random(6)),
-    seed === 1 ? { encryption: Buffer.alloc(32, 1) } : {},
-  )
-  const local = new TTLCache()
-  // biome-ignore format: a table
-  const calls: ((cache: any, key: string, tags: string[], value: number) => Promise<unknown>)[] = [
-    (cache, key, tags, value) => cache.set(key, value, { tags }),
-    (cache, key, tags, value) => cache.add(key, value, { tags }),
-    (cache, key, tags, value) => cache.add(key, `text ${value}`, { tags }),
-    (cache, key) => cache.increment(key).catch((error: Error) => error.name),
-    (cache, key) => cache.increment(key, 0.25, { ttl: 900 }).catch((error: Error) => error.name),
-    (cache, key) => cache.touch(key, 600),
-    (cache, key) => cache.take(key),
-    (cache, key) => cache.delete(key),
-    (cache, key) => cache.expire(key),
-    (cache, _, tags) => cache.deleteByTag(tags),
-    (cache, _, tags) => cache.expireByTag(tags),
-    (cache, key, _, value) => (value % 2 ? cache.clear() : cache.deleteByPrefix(key)),
-  ]
-  const keys = ['a', 'ab', 'b']
-  for (let burst = 0; burst < 25; burst++) {
-    const story: string[] = []
-    const [answers, expected]: Promise<unknown>[][] = [[], []]
-    for (let value = 0; value < 40; value++) {
-      const [index, key, tags] = [random(calls.length), keys[random(3)]!, [[], ['t'], ['u'], ['t', 'u']][random(4)]!]
-      story.push(`${value}: call ${index} of ${key} [${tags}]`)
-      answers!.push(calls[index]!(cache, key, tags, value))
-      expected!.push(calls[index]!(local, key, tags, value))
-      if (random(4) === 0) await turnsOfTheLoop(random(4))
-    }
-    answers!.push(cache.getMany(keys))
-    expected!.push(local.getMany(keys))
-    expect(await Promise.all(answers!), story.join('\n')).toEqual(await Promise.all(expected!))
-  }
-})

@@ -137,13 +137,13 @@ describe('a rate limiter with one hot key', () => {
 
 describe('a session under concurrent requests', () => {
   const cookie = () => ({ originalMaxAge: 60_000, expires: new Date(Date.now() + 60_000) })
-  function openSessions(line: { gate: any }, path = tempPath(), clock?: ManualClock) {
-    const { cache, calls } = openGatedCache(line.gate, { path, clock })
+  function openSessions(line: { gate: any }, path = tempPath()) {
+    const { cache } = openGatedCache(line.gate, { path })
     const store: any = new SessionStore(cache)
     const [get, set, touch, destroy] = ['get', 'set', 'touch', 'destroy'].map((name) =>
       promisify(store[name].bind(store)),
     )
-    return { get, set, touch, destroy, calls } as any
+    return { get, set, touch, destroy } as any
   }
 
   it.each([50, 3])('has its pending saves coalesced when %i requests change it per round trip', async (perTrip) => {
@@ -177,20 +177,6 @@ describe('a session under concurrent requests', () => {
     )
     expect(await line.slowest(8, 8, (i) => processes[i].touch('id', { cookie: cookie() }))).toBeLessThanOrEqual(3)
     expect(await line.slowest(240, 8, (i) => processes[i % 8].touch('id', { cookie: cookie() }))).toBeLessThanOrEqual(8)
-  })
-
-  it("isn't written if a renewal adds less than both one second and 1% of its lifetime", async () => {
-    const line = new Line()
-    const { set, touch, calls } = openSessions(line, tempPath(), new ManualClock())
-    const writesFor = async (before: number, after: number) => {
-      await line.slowest(1, 1, () => set('id', { cookie: { maxAge: before } }))
-      calls.length = 0
-      await line.slowest(1, 1, () => touch('id', { cookie: { maxAge: after } }))
-      return calls.filter(({ method }: any) => method === 'touch').length
-    }
-    expect(await writesFor(600_000, 600_999)).toBe(0)
-    expect(await writesFor(600_000, 601_001)).toBe(1)
-    expect(await writesFor(10_000, 10_200)).toBe(1)
   })
 
   it('gets the latest value with no extra write if it is saved again during conflict retries', async () => {

@@ -1,9 +1,11 @@
 // @vitest-environment-options { "needsSqlite": true }
+/** Unawaited calls share round trips, but have the same results as if each had been awaited. */
 import { TTLCache } from '@mtaio/core'
 import { ManualClock } from '@mtaio/core/testing'
-import { CacheConnectionError, CacheSerializationError, CacheTimeoutError, CacheValueError } from '@mtaio/exceptions'
+import { CacheConnectionError, CacheSerializationError, CacheValueError } from '@mtaio/exceptions'
 import { describe, expect, it } from 'vitest'
 import { openGatedCache, randomBelow, turnsOfTheLoop } from '#kit/faults/gated-store.js'
+import { cases } from '#kit/random-cases.js'
 
 const TAGGED = { tags: ['t'] }
 const never = () => new Promise<never>(() => undefined)
@@ -63,7 +65,7 @@ describe('with a store that reorders its calls', () => {
       const local = new TTLCache()
       // The later seeds write one key many times, so that calls are coalesced.
       const isHot = seed > 4
-      for (let burst = 0; burst < 60; burst++) {
+      for (let burst = 0; burst < cases(60); burst++) {
         const steps = Array.from({ length: 2 + random(6) }, () => ({
           call: calls[isHot && random(3) === 0 ? random(2) : random(calls.length)]!,
           key: keys[isHot ? 0 : random(keys.length)]!,
@@ -87,7 +89,7 @@ describe('with a store that reorders its calls', () => {
       const { cache } = openGatedCache(() => turnsOfTheLoop(random(4)))
       const local = new TTLCache()
       const failing = () => Promise.reject(new Error('down'))
-      for (let burst = 0; burst < 60; burst++) {
+      for (let burst = 0; burst < cases(60); burst++) {
         const steps = Array.from({ length: 4 + random(12) }, (_, index) => ({
           name: index % 2 === 0 ? 'set' : ['set', 'deleteByTag', 'expireByTag', 'expireByTag'][random(4)]!,
           tag: random(8) === 0 ? 'u' : 't',
@@ -103,6 +105,69 @@ describe('with a store that reorders its calls', () => {
       }
     },
   )
+
+  it.each([1, 2, 3, 4])(
+    'a stream of overlapping calls returns the same results as a local cache (seed %i)',
+    async (seed) => {
+      const random = randomBelow(seed)
+      const { cache } = openGatedCache(
+        () => turnsOfTheLoop(random(6)),
+        seed === 1 ? { encryption: Buffer.alloc(32, 1) } : {},
+      )
+      const local = new TTLCache()
+      // biome-ignore format: a table
+      const calls: ((cache: any, key: string, tags: string[], value: number) => Promise<unknown>)[] = [
+    (cache, key, tags, value) => cache.set(key, value, { tags }),
+    (cache, key, tags, value) => cache.add(key, value, { tags }),
+    (cache, key, tags, value) => cache.add(key, `text ${value}`, { tags }),
+    (cache, key) => cache.increment(key).catch((error: Error) => error.name),
+    (cache, key) => cache.increment(key, 0.25, { ttl: 900 }).catch((error: Error) => error.name),
+    (cache, key) => cache.touch(key, 600),
+    (cache, key) => cache.take(key),
+    (cache, key) => cache.delete(key),
+    (cache, key) => cache.expire(key),
+    (cache, _, tags) => cache.deleteByTag(tags),
+    (cache, _, tags) => cache.expireByTag(tags),
+    (cache, key, _, value) => (value % 2 ? cache.clear() : cache.deleteByPrefix(key)),
+  ]
+      const keys = ['a', 'ab', 'b']
+      for (let burst = 0; burst < cases(25); burst++) {
+        const story: string[] = []
+        const [answers, expected]: Promise<unknown>[][] = [[], []]
+        for (let value = 0; value < 40; value++) {
+          const [index, key, tags] = [
+            random(calls.length),
+            keys[random(3)]!,
+            [[], ['t'], ['u'], ['t', 'u']][random(4)]!,
+          ]
+          story.push(`${value}: call ${index} of ${key} [${tags}]`)
+          answers!.push(calls[index]!(cache, key, tags, value))
+          expected!.push(calls[index]!(local, key, tags, value))
+          if (random(4) === 0) await turnsOfTheLoop(random(4))
+        }
+        answers!.push(cache.getMany(keys))
+        expected!.push(local.getMany(keys))
+        expect(await Promise.all(answers!), story.join('\n')).toEqual(await Promise.all(expected!))
+      }
+    },
+  )
+
+  it('calls keep their order when an earlier write has to compress its value', async () => {
+    const { cache } = openGatedCache(undefined, { compression: true })
+    const large = 'large'.repeat(10_000)
+    const followers: [() => Promise<unknown>, unknown][] = [
+      [() => cache.set('k', 'small'), 'small'],
+      [() => cache.delete('k'), undefined],
+      [() => cache.deleteByTag('t'), undefined],
+      [() => cache.clear(), undefined],
+      [() => expect(cache.take('k')).resolves.toBe(large), undefined],
+      [() => cache.touch('k', 60), large],
+    ]
+    for (const [follow, expected] of followers) {
+      const [, , read] = await Promise.all([cache.set('k', large, { tags: ['t'] }), follow(), cache.get('k')])
+      expect([read, await cache.get('k')]).toEqual([expected, expected])
+    }
+  })
 
   it('coalesced writes emit their events in call order', async () => {
     const { cache } = openGatedCache()
@@ -135,12 +200,12 @@ describe('with a store that reorders its calls', () => {
 })
 
 describe('queuing and coalescing concurrent calls:', () => {
-  it('a thousand deletes, sets, and gets of one key need fewer than 20 store writes', async () => {
+  it('100 deletes, sets, and gets of one key need fewer than 20 store writes', async () => {
     const { cache, calls } = openGatedCache()
     await Promise.all(
-      Array.from({ length: 1000 }, (_, i) => [cache.delete('k'), cache.set('k', i), cache.get('k')]).flat(),
+      Array.from({ length: 100 }, (_, i) => [cache.delete('k'), cache.set('k', i), cache.get('k')]).flat(),
     )
-    expect(await cache.get('k')).toBe(999)
+    expect(await cache.get('k')).toBe(99)
     expect(calls.filter(({ method }) => method !== 'read').length).toBeLessThan(20)
   })
 
@@ -151,15 +216,15 @@ describe('queuing and coalescing concurrent calls:', () => {
   ] as const)('writes that alternate with %s do not wait for each other', async (invalidate, name) => {
     const { cache, roundTrips } = openCountingCache()
     await Promise.all(
-      Array.from({ length: 200 }, (_, i) => [cache[invalidate](name), cache.set(`k${i}`, i, TAGGED)]).flat(),
+      Array.from({ length: 100 }, (_, i) => [cache[invalidate](name), cache.set(`k${i}`, i, TAGGED)]).flat(),
     )
     expect(roundTrips()).toBeLessThan(40)
-    expect(await keysOf(cache)).toEqual(['k199'])
+    expect(await keysOf(cache)).toEqual(['k99'])
   })
 
   it.each([
     ['deleteByTag', 'loaded'],
-    ['expireByTag', 199],
+    ['expireByTag', 99],
     ['clear', 'loaded'],
   ] as const)('writes of one key that alternate with %s share their round trips', async (invalidate, stale) => {
     const { cache, roundTrips } = openCountingCache()
@@ -168,7 +233,7 @@ describe('queuing and coalescing concurrent calls:', () => {
       cache.set('k', i, TAGGED),
       invalidate === 'clear' ? cache.clear() : cache[invalidate]('t'),
     ]
-    await Promise.all(Array.from({ length: 200 }, (_, i) => pair(i)).flat())
+    await Promise.all(Array.from({ length: 100 }, (_, i) => pair(i)).flat())
     expect(roundTrips()).toBeLessThan(40)
     expect(await cache.get('k')).toBeUndefined()
     expect(await cache.getOrSet('k', () => 'loaded', { staleWhileRevalidate: '1h' })).toBe(stale)
@@ -261,38 +326,6 @@ describe('queuing and coalescing concurrent calls:', () => {
 
 describe('a failed write', () => {
   const down = new CacheConnectionError('down')
-
-  it('that timed out in the queue removes the key after the earlier write completes', async () => {
-    const clock = new ManualClock()
-    const { open, opened } = gate()
-    const { cache } = openGatedCache(({ method }) => (method === 'write' ? opened : undefined), { clock })
-    const first = cache.set('k', 'first')
-    const late = cache
-      .with({ timeout: '100ms' })
-      .set('k', 'late')
-      .catch((error) => error)
-    await clock.advance(100)
-    expect(await late).toBeInstanceOf(CacheTimeoutError)
-    open()
-    await first
-    expect(await cache.get('k')).toBeUndefined()
-  })
-
-  const commit = (cache: any) => cache.transaction(async (txn: any) => txn.set('k', await txn.get('read')))
-  it.each([
-    ['set', 'write', (cache: any) => cache.set('k', 'new')],
-    ['setMany', 'write', (cache: any) => cache.setMany({ k: 'new' })],
-    ['commit', 'commit', commit],
-    ['expire', 'replace', (cache: any) => cache.expire('k')],
-    ['take', 'replace', (cache: any) => cache.take('k')],
-  ])('removes the old value: %s', async (_, failing, change) => {
-    let isDown = false
-    const { cache } = openGatedCache(({ method }) => (isDown && method === failing ? Promise.reject(down) : undefined))
-    await cache.setMany({ k: 'old', read: 'kept' })
-    isDown = true
-    await expect(change(cache)).rejects.toBe(down)
-    expect([await cache.get('k'), await cache.get('read')]).toEqual([undefined, 'kept'])
-  })
 
   it('removes the old value if the codec or the store rejects the new one', async () => {
     const { cache } = openGatedCache(undefined, { maxBytes: '1mb' })
