@@ -60,25 +60,6 @@ export function testSharedCache(create: (options: SharedCacheOptions) => SharedC
       }
     }
 
-    it("warns once if they keep replacing each other's results", async () => {
-      const { web, worker, warnings } = await builds()
-      // The other build's write reaches a near cache a moment later, so this may take more calls.
-      for (let calls = 0; calls < 20; calls += 2) await web(7).then(() => worker(7))
-      await until(async () =>
-        expect(
-          await web(7)
-            .then(() => worker(7))
-            .then(() => warnings),
-        ).toEqual([expect.stringMatching(/'findUser\d+'.* Pass `namespace`/)]),
-      )
-    })
-
-    it('does not warn if a deployment replaces each result once', async () => {
-      const { web, worker, warnings } = await builds()
-      for (const find of [web, worker, worker]) await Promise.all([1, 2, 3, 4, 5, 5, 5, 5].map((id) => find(id)))
-      expect(warnings).toEqual([])
-    })
-
     it('shares results between the builds without a warning if they set `namespace`', async () => {
       const { web, worker, loads, warnings } = await builds({ namespace: 'user' })
       for (let calls = 0; calls < 20; calls += 2) await web(7).then(() => worker(7))

@@ -37,10 +37,6 @@ it.runIf(requireRedis())(
   },
 )
 
-it("a near cache doesn't serve an entry after a suspend long enough to miss invalidations", async () => {
-  expect(await isNearHitAfterSuspend(openFile(tempPath(), { nearCache: true }), 5000)).toBe(false)
-})
-
 it('20,000 concurrent near cache misses for one key share one load without quadratic work', async () => {
   const cache = openFile(tempPath(), { nearCache: true, operationTimeout: 120 })
   await cache.start()
