@@ -118,7 +118,7 @@ class Run {
   /**
    * A load may read from the replica that lost an invalidation. The other replica can then only order the two by time,
    * and may reject a load within its margin. A later load must be stored. The times come from the servers, so no clock
-   * can be injected. See `invalidation/lost-marker.deep.test.ts` for loads that don't wait.
+   * can be injected. See `invalidation/load-fences.test.ts` for loads that don't wait.
    */
   async #outwaitLostInvalidations(place: Place, tags: string[]) {
     if ((this.options.replicationFactor ?? 1) === 1) return

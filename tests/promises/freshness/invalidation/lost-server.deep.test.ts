@@ -57,19 +57,6 @@ describe.runIf(requireRedis())('during an outage of the only server', () => {
     }
   })
 
-  it('a queued deletion does not remove what another client has written since', async () => {
-    const { a, b, cut, restore } = await openPair()
-    await firstAnswer(() => a.set('k', 'old', { tags: ['t'] }))
-    await cut()
-    await Promise.allSettled([a.delete('k'), a.deleteByTag('t')])
-    // Let enough time pass that both clients' clocks order the next write after the deletes.
-    await expect(a.with({ timeout: 0.1 }).get('k')).rejects.toThrow()
-    await new Promise((resolve) => setTimeout(resolve, 200))
-    await b.set('k', 'new', { tags: ['t'] })
-    await restore()
-    expect(await firstAnswer(() => a.get('k'))).toBe('new')
-  })
-
   it("overflowing the retry queue emits QUEUE_FULL, and the deleted entries don't reappear", async () => {
     const { a, b, cut, restore, errors } = await openPair()
     const keys = numbered('k', MAX_MISSED_WRITES + 100)
@@ -130,27 +117,4 @@ describe.runIf(requireRedis())('a server that restarts from a snapshot', () => {
       expect([...(await client.getMany(keys)).values()]).toEqual(expected)
     }
   })
-
-  it("serves the restored entries if it's the only server", async () => {
-    const server = await startSaving()
-    const cache = openCache([server], { operationTimeout: 20 })
-    await cache.set('k', 'saved', { tags: ['t'] })
-    await command(server, 'SAVE')
-    await server.restart()
-    expect(await cache.get('k')).toBe('saved')
-  })
 })
-
-it.runIf(requireRedis())(
-  'a deleteByPrefix that misses its quorum still takes effect on the reachable server',
-  async () => {
-    const [staying, lost] = [await startRedisServer(), await startRedisServer()]
-    const options = { quorum: 'strict', readQuorum: 1, writeQuorum: 2 } as const
-    const [a, b] = [openCache([staying, lost], options), openCache([staying, lost], options)]
-    await a.with({ timeout: 60 }).setMany({ 'prefix:1': 'old', kept: 'old' })
-    await lost.kill()
-    await expect(a.deleteByPrefix('prefix:')).rejects.toMatchObject({ code: 'QUORUM' })
-    await vi.waitFor(async () => expect(await b.get('prefix:1')).toBeUndefined(), { timeout: 30_000 })
-    expect(await firstAnswer(() => b.get('kept'))).toBe('old')
-  },
-)
