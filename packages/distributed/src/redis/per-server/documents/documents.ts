@@ -7,6 +7,7 @@
  */
 import type { CacheError } from '@mtaio/exceptions'
 import { DELETION, encodeRecord, hasVersion, STAMPS_AT, VERSION_AT } from '../../format/envelope.js'
+import { murmur3 } from '../../format/hash.js'
 import { KeySpace } from '../../format/keys.js'
 import { NO_MARKERS, Opcode } from '../../format/script-arguments.js'
 import { copyVersion, makeVersion, NO_VERSION, timeOf } from '../../format/version.js'
@@ -50,11 +51,12 @@ export async function changeDocument(
     const document = change(contentOf(reply))
     if (document === undefined) return undefined
     const expected = reply instanceof Uint8Array && hasVersion(reply) ? copyVersion(reply, VERSION_AT) : NO_VERSION
-    const version = makeVersion(Math.max(Math.floor(time.now()), timeOf(expected) + 1), 0, time.writer)
-    const envelope = Buffer.concat([
-      encodeRecord(DELETION, version, place),
-      Buffer.from(JSON.stringify(document.content)),
-    ])
+    const json = JSON.stringify(document.content)
+    // The script treats a write with the stored version as a resend, and reports success. Two different changes that
+    // this client makes in the same millisecond therefore need different versions, or one is lost.
+    const edition = murmur3(json, 0) & 0xffff
+    const version = makeVersion(Math.max(Math.floor(time.now()), timeOf(expected) + 1), 0, time.writer, edition)
+    const envelope = Buffer.concat([encodeRecord(DELETION, version, place), Buffer.from(json)])
     const write = { action: Opcode.store, key, envelope, ttl: document.ttl, markers: NO_MARKERS, expected }
     const applied = await server.layout.apply(server, [write], { deadline: server.probeDeadline, background: true })
     if (applied.error !== undefined || applied.outcomes[0]!.kind === 'done') return applied.error
