@@ -62,3 +62,10 @@ it('expires entries under fake timers that replace performance.timeOrigin with a
   vi.advanceTimersByTime(61_000)
   expect(sync.get('key')).toBeUndefined()
 })
+
+it('never passes setTimeout a negative delay, which newer Node.js versions warn about', () => {
+  using spy = vi.spyOn(globalThis, 'setTimeout')
+  const cancels = [systemClock.setTimer(nothing, -5), setWaitingTimer(systemClock, nothing, -5)]
+  for (const cancel of cancels) cancel()
+  expect(spy.mock.calls.map(([, delay]) => delay)).toEqual([0, 0])
+})

@@ -20,7 +20,8 @@ export function hedgedRequest<S, A>(
   deadline: number,
   { clock }: CommandTracker,
 ): Promise<A> {
-  const delay = Math.min(HEDGE_AFTER, (deadline - clock.now()) / (servers.length + 1))
+  const timeLeft = Math.max(0, deadline - clock.now())
+  const delay = Math.min(HEDGE_AFTER, timeLeft / (servers.length + 1))
   const errors: CacheError[] = []
   let asked = 0
   let cancelHedge: (() => void) | undefined
