@@ -7,7 +7,8 @@ export const cache = createCache(process.env.CACHE_URL, {
   namespace: 'mtaio-shop',
   defaultTtl: '10m',
   // Visitors can request any ID, and missing products are cached too. On Redis, set `maxmemory` instead.
-  maxBytes: '64mb',
+  // A SQLite file keeps its default limit, because a lower one would also evict other caches' entries.
+  maxBytes: process.env.CACHE_URL ? undefined : '64mb',
   // A page that is made of cached parts gets their tags.
   inheritTags: true,
   // Outside of this process values are bytes. These come back as instances, with their methods and `toJSON`.
