@@ -13,6 +13,7 @@ const value = fc.anything({
   size: 'medium',
 })
 const payloadOf = (number: number, payload: Uint8Array) => ({ codec: number, compressed: false, payload })
+const kindOfMsgpack = (hex: string) => kindOf(payloadOf(MSGPACK, Buffer.from(hex, 'hex')), true)
 
 describe("detecting a payload's storage format", () => {
   it('never reports a current payload as format 0, unless a MessagePack map is appended', async () => {
@@ -26,6 +27,45 @@ describe("detecting a payload's storage format", () => {
       }),
     )
   })
+
+  // The contents consist of the byte 0x81, which would start a map if it were mistaken for a token.
+  it.each([
+    ['positive fixint', '7f', 0],
+    ['negative fixint', 'e0', 0],
+    ['fixarray', '90', 0],
+    ['nil', 'c0', 0],
+    ['fixstr', 'a2', 2],
+    ['bin 8', 'c402', 2],
+    ['bin 16', 'c50002', 2],
+    ['float 64', 'cb', 8],
+    ['uint 8', 'cc', 1],
+    ['int 64', 'd3', 8],
+    ['undefined', 'd400', 1],
+    ['timestamp 64', 'd7ff', 8],
+    ['timestamp 96', 'c70cff', 12],
+    ['str 8', 'd902', 2],
+    ['str 32', 'db00000002', 2],
+    ['array 16', 'dc', 2],
+    ['array 32', 'dd', 4],
+  ])('finds a map after a MessagePack %s, but not inside it', (_, header, length) => {
+    const hex = header + '81'.repeat(length)
+    expect([kindOfMsgpack(hex), kindOfMsgpack(`${hex}80`)]).toEqual(['alike', 'format-0'])
+  })
+
+  it.each([
+    ['large map', 'de0000'],
+    ['set', 'd4730090'],
+    ['typed array', 'c703740100ff'],
+    ['large typed array', 'c801ff74'],
+  ])('classifies a MessagePack %s as format 0', (_, hex) => expect(kindOfMsgpack(hex)).toBe('format-0'))
+
+  it.each([
+    [5, 'alike'],
+    [6, 'format-1'],
+    [8, 'format-0'],
+    [14, 'format-0'],
+    [15, 'alike'],
+  ])('classifies codec ID %i as %s', (id, kind) => expect(kindOf(payloadOf(id, Buffer.of()), true)).toBe(kind))
 
   it.each([
     ['{"a":1}', 'json-or-buffer'],

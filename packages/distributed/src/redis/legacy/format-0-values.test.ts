@@ -5,6 +5,8 @@ import { COMPRESSIBLE, payloadsOfFormat, sampleValues } from '../../../test-supp
 import { decodeFormat0Value } from './format-0-values.js'
 
 const written = payloadsOfFormat(0)
+const id = [0xd6, 0x69, 0, 0, 0, 1]
+const pointer = [0xd6, 0x70, 0, 0, 0, 1]
 const utf8 = (text: string) => new TextEncoder().encode(text)
 
 /** Decodes a recorded value, then overwrites its payload, as happens when a network buffer is reused. */
@@ -44,6 +46,17 @@ describe('decoding values stored in format 0', () => {
     expect(read('converted')).toStrictEqual([new Uint8Array([97]), { cents: 5 }, notFound, 2n ** 100n])
   })
 
+  it.each([
+    ['array 16', [0xdc, 0, 1]],
+    ['array 32', [0xdd, 0, 0, 0, 1]],
+    ['map 16', [0xde, 0, 1, 0]],
+    ['map 32', [0xdf, 0, 0, 0, 1, 0]],
+  ])('restores a MessagePack %s that contains itself', (_, start) => {
+    const payload = Uint8Array.of(...id, ...start, ...pointer)
+    const { value } = decodeFormat0Value('key', { codec: 2, compressed: false, payload }) as { value: unknown[] }
+    expect([...value.values()][0]).toBe(value)
+  })
+
   it('restores circular references', () => {
     const value = read('cycles')
     expect(value.self).toBe(value)
@@ -54,7 +67,6 @@ describe('decoding values stored in format 0', () => {
 })
 
 describe('decoding malformed format 0 payloads', () => {
-  const id = [0xd6, 0x69, 0, 0, 0, 1]
   const deflated = [...written['deflate json'].payload.subarray(5)]
 
   it.each<[string, number, boolean, number[], RegExp]>([
@@ -64,7 +76,21 @@ describe('decoding malformed format 0 payloads', () => {
     ['a length of gigabytes', 1, true, [1, 0xff, 0, 0, 0, ...deflated], /at most/],
     ['a stream that is longer than it says', 1, true, [1, 0, 0, 0, 9, ...deflated], /larger/],
     ['a stream that is shorter than it says', 1, true, [1, 0, 1, 0, 0, ...deflated], /not as long/],
-    ['a reference to nothing', 2, false, [0xd6, 0x70, 0, 0, 0, 1], /leads nowhere/],
+    ['a reference to nothing', 2, false, pointer, /leads nowhere/],
+    ['a compressed value without a length', 1, true, [1, 0], /cut short/],
+    ['a set without members', 2, false, [0xd4, 0x73, 0, 1], /array is missing/],
+    ['an unknown typed array', 2, false, [0xd4, 0x74, 99], /unknown typed array/],
+    ['an error without a message', 2, false, [0xd4, 0x65, 0, 0x91, 0xa0], /no name or message/],
+    [
+      'an error that is its own cause',
+      2,
+      false,
+      [...id, 0xd4, 0x65, 0, 0x93, 0xa0, 0xa0, ...pointer],
+      /contains itself/,
+    ],
+    ['a regular expression without flags', 2, false, [0xd4, 0x78, 0, 0x91, 0xa0], /no source or flags/],
+    ['property names that refer to nothing', 2, false, [0xd4, 0x72, 0x40, ...pointer], /leads nowhere/],
+    ['sets without end', 2, false, new Array(10_000).fill([0xd4, 0x73, 0]).flat(), /deep/],
     ['ids without end', 2, false, new Array(10_000).fill(id).flat(), /deep/],
     ['a map of four billions', 2, false, [0xdf, 0xff, 0xff, 0xff, 0xff], /cut short/],
   ])('rejects %s', (_name, codec, compressed, bytes, message) => {

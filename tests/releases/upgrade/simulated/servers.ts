@@ -1,0 +1,67 @@
+/** Direct access to the keys in which simulated servers hold a cache's format. */
+import { type Fault, interceptCommands, rejectCommands } from '#kit/simulated/commands.js'
+import type { SimulatedNode } from '#kit/simulated/virtual-time.js'
+import { INCREMENT_FORMAT_1, SET_IF_NEWER } from '../../../../packages/distributed/src/redis/legacy/format-1-scripts.js'
+import type { Command } from '../../../../packages/distributed/src/redis/transport/reply.js'
+
+export const MINUTE = 60_000
+export const HOUR = 60 * MINUTE
+export const DAY = 24 * HOUR
+
+/** `negotiation/stored-state.ts` describes these keys. */
+export const STATE = 'mtaio#//format'
+export const GUARD = 'mtaio//latest'
+export const LAST_INVALIDATION = 'mtaio#//invalidated'
+export const PRESENCE = 'mtaio//nodes'
+
+export const STATE_READS = /^M?GET .*#\/\/format/
+export const LOADING = 'LOADING Redis is loading the dataset in memory'
+export const NOPERM = 'NOPERM this user has no permissions to run this command'
+
+/** Returns the server's time, in ms since the epoch. */
+export function timeOn(node: SimulatedNode): number {
+  return Math.floor(node.engine.engine.options.now())
+}
+
+export function storeOn(nodes: readonly SimulatedNode[], key: string, value: string | Uint8Array, ttl?: number): void {
+  for (const { engine } of nodes) engine.execute(['SET', key, value, ...(ttl === undefined ? [] : ['PX', String(ttl)])])
+}
+
+export function textOn(node: SimulatedNode, key: string): string | undefined {
+  const bytes = node.engine.peek(key)
+  return bytes && Buffer.from(bytes).toString()
+}
+
+/** Returns a key's TTL, rounded to whole units. */
+export function ttlOn(node: SimulatedNode, key: string, unit: number): number {
+  return Math.round(Number(node.engine.execute(['PTTL', key])) / unit)
+}
+
+export function stateOn(node: SimulatedNode): string | undefined {
+  return textOn(node, STATE)?.split(' ')[0]
+}
+
+/** Returns the format of an entry in the root namespace. Format 0 also starts with a 1. */
+export function formatOn(node: SimulatedNode, name: string): number | undefined {
+  return node.engine.peek(`mtaio:${name}`)?.[0]
+}
+
+/** Returns the keys of all records, timestamps, and registers in format 0 or 1. */
+export function oldKeysOn({ engine }: SimulatedNode): string[] {
+  return engine.keys().filter((key) => !key.includes('#') && engine.peek(key)![0] === 1)
+}
+
+/** Makes a server reject the scripts that an embedded server of release 0.2 doesn't have. */
+export function runOldRelease(node: SimulatedNode): Fault {
+  const known: unknown[] = [SET_IF_NEWER.sha1, INCREMENT_FORMAT_1.sha1]
+  const isUnknown = ([name, script]: Command) => String(name).startsWith('EVAL') && !known.includes(script)
+  return rejectCommands(node, isUnknown, 'ERR this node runs no Lua')
+}
+
+/** Makes every scan take `pages` pages, as if other applications' keys filled all but the last. */
+export function crowd(node: SimulatedNode, pages: number): Fault {
+  return interceptCommands(node, /^SCAN \d+ /, ([, cursor, ...options], execute) => {
+    const next = Number(cursor) + 1
+    return next < pages ? [Buffer.from(String(next)), []] : execute(['SCAN', '0', ...options])
+  })
+}
