@@ -21,7 +21,7 @@ afterAll(() => Promise.all(nodes.map((node) => node.stop())))
 /** Clients of one test share a namespace. */
 function open(options: Options = {}) {
   const namespace = expect.getState().currentTestName!.replaceAll(/\W/g, '')
-  return openCache(nodes.slice(0, 1), { namespace, ...options })
+  return openCache(nodes.slice(0, 1), { namespace, operationTimeout: 20, ...options })
 }
 
 describe.each([
@@ -146,7 +146,9 @@ it('CacheClient ignores the tuning options of removed features, with a warning f
     ...{ repairOnReturn: true, name: 'users', keyTemplate: () => '*', wallClock: Date.now },
   }
   const nearCache = { negativeTtl: 1 }
-  await using client = new CacheClient(Object.freeze({ ...options, nearCache: { ...nearCache, maxStaleness: '2s' } }))
+  await using client = new CacheClient(
+    Object.freeze({ ...options, operationTimeout: 20, nearCache: { ...nearCache, maxStaleness: '2s' } }),
+  )
   await client.connect(nodes[0].address)
   await client.set('k', 'v')
   expect(await client.get('k')).toBe('v')
@@ -164,7 +166,8 @@ it('ignores deprecated node weights with a warning', async () => {
 
 it('accepts an options object whose properties are class getters', async () => {
   class Settings {
-    readonly #ttl = 7
+    readonly #ttl = 70
+    readonly operationTimeout = 20
     readonly nodes = nodes[0].address
     get defaultTtl() {
       return this.#ttl
@@ -173,7 +176,7 @@ it('accepts an options object whose properties are class getters', async () => {
   const cache = new DistributedCache(new Settings())
   onTestFinished(() => cache.close())
   await cache.set('getter', 'v')
-  expect(await cache.ttl('getter')).toBeLessThanOrEqual(7)
+  expect(await cache.ttl('getter')).toBeLessThanOrEqual(70)
 })
 
 it('what a program cannot do without is an error with the way out', async () => {
