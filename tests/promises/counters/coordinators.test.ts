@@ -4,7 +4,14 @@ import type { Cache } from '@mtaio/core'
 import { describe, expect, it } from 'vitest'
 import { isAtomicPlan } from '#kit/simulated/atomic-plan.js'
 import { delayCommands, loseReplies, recordCommands, rejectCommands } from '#kit/simulated/commands.js'
-import { KEY_WRITES, MAJORITY, NOTE_POLLS, onStandalone, type SimulatedCache } from '#kit/simulated/standalone.js'
+import {
+  KEY_WRITES,
+  MAJORITY,
+  NOTE_POLLS,
+  onStandalone,
+  recordOn,
+  type SimulatedCache,
+} from '#kit/simulated/standalone.js'
 import type { SimulatedNode } from '#kit/simulated/virtual-time.js'
 import { INCREMENT } from '../../../packages/distributed/src/redis/format/scripts.js'
 import type { Command } from '../../../packages/distributed/src/redis/transport/reply.js'
@@ -43,8 +50,9 @@ describe.each(['the same', 'a new'])('for %s client', (which) => {
     ['restarts from a snapshot', (node) => node.restartFromSnapshot()],
   ])('a counter continues after its first replica %s', (_, fail) =>
     onStandalone({ servers: 2 }, async ({ cache, first, second, open }) => {
-      await increment(cache)
+      await cache.delete('{key}count')
       first.takeSnapshot()
+      await increment(cache)
       await increment(cache)
       // The simulated network may reorder commands, but a connection delivers the repair before the increment.
       delayCommands(first, isIncrement, 5)
@@ -127,7 +135,9 @@ it('a commit is sent again if its response is lost', () =>
   }))
 
 it("a commit that's rejected until its deadline reports that error and keeps the old value", () =>
-  onStandalone({ servers: 1 }, async ({ testbed, cache, first, open }) => {
+  onStandalone({ servers: 1 }, async ({ testbed, cache, first, open, keepBusy }) => {
+    testbed.network.useLink({ operationTimeout: 2000, roundTrip: 150 })
+    await keepBusy(cache, 3000)
     const rejection = rejectCommands(first, KEY_WRITES, 'READONLY not a master')
     await expect(cache.transaction((txn) => txn.set('key', 'new'))).rejects.toMatchObject({ code: 'READONLY' })
     expect(rejection.count).toBeLessThan(50)
@@ -159,6 +169,7 @@ it('with two replicas, a commit takes no lock, and applies nothing while one is 
       name: 'CacheQuorumError',
       required: 2,
       acknowledged: 1,
+      causes: new Map([[second.id, expect.any(Error)]]),
     })
     second.comeBack()
     await testbed.sleep(3000)
@@ -186,4 +197,24 @@ it("a commit waits for another client's lock, but reports a changed key immediat
     expect(await durationOf(other.transaction((each) => each.set('{key}other', 'value')))).toBeGreaterThan(70)
     await holding
     expect(await durationOf(expect(txn.commit()).rejects.toMatchObject({ code: 'CONFLICT' }))).toBeLessThan(100)
+  }))
+
+it('a counter continues while its first replica, restored from a snapshot, still awaits its resync', () =>
+  onStandalone({ servers: 2 }, async ({ cache, first, second, keepBusy }) => {
+    await cache.delete('{key}count')
+    first.takeSnapshot()
+    await increment(cache)
+    delayCommands(first, isIncrement, 5)
+    rejectCommands(second, /^SCAN/, 'ERR try later')
+    first.restartFromSnapshot()
+    await keepBusy(cache, 2000)
+    expect(await increment(cache)).toBe(2)
+  }))
+
+it('deleting a counter waits for a slow first replica, which runs the increments', () =>
+  onStandalone(MAJORITY, async ({ cache, first }) => {
+    await increment(cache)
+    delayCommands(first, COUNTER_WRITES, 200)
+    await cache.delete('{key}count')
+    expect(recordOn(first, '{key}count')).toBe('<tombstone>')
   }))

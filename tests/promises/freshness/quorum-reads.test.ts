@@ -8,6 +8,7 @@ import {
   rejectCommands,
 } from '#kit/simulated/commands.js'
 import { failOnlyAtDeadlines, KEY_READS, MAJORITY, NOTE_POLLS, onStandalone } from '#kit/simulated/standalone.js'
+import { inVirtualTime } from '#kit/simulated/virtual-time.js'
 
 it('a hit reads one replica, and a miss reads both but no fallback server', () =>
   onStandalone({ servers: 3 }, async ({ cache, first, second, third }) => {
@@ -182,4 +183,42 @@ it("a read waits out an outage that's shorter than its timeout, with pauses betw
     testbed.time.schedule(() => loading.stop(), 1000)
     expect(await cache.get('key')).toBe('old')
     expect(reads.length).toBeLessThan(30)
+  }))
+
+it('a sloppy quorum waits for a replica that has just reconnected, because it may have a newer value', () =>
+  onStandalone({ servers: 2, readQuorum: 2 }, async ({ cache, second, openOnly }) => {
+    await openOnly(second).set('key', 'new')
+    second.goDown()
+    second.comeBack()
+    delayCommands(second, /^INFO/, 100)
+    expect(await cache.get('key')).toBe('new')
+  }))
+
+it("a response that arrives while markers are being fetched doesn't repeat that fetch", () =>
+  onStandalone({ servers: 2 }, async ({ first, second, open }) => {
+    const other = open()
+    await other.get('absent')
+    delayCommands(first, KEY_READS, 70)
+    const fetches = delayCommands(second, /tag:tag/, 40)
+    expect([await other.get('key'), fetches.count]).toEqual(['old', 1])
+  }))
+
+it('a response that arrives after the read has ended causes no further commands', () =>
+  onStandalone({ servers: 2 }, async ({ testbed, cache, first }) => {
+    first.execute(['DEL', 'mtaio:key'])
+    delayCommands(first, KEY_READS, 100)
+    expect(await cache.get('key')).toBe('old')
+    const commands = testbed.nodes.map((node) => recordCommands(node, /mtaio:key/))
+    await testbed.sleep(500)
+    expect(commands.flat()).toHaveLength(1)
+  }))
+
+it('getOrSet calls its loader without waiting while the Redis Cluster shard of its key is down', () =>
+  inVirtualTime({ servers: 1, isSlotted: true }, async (testbed) => {
+    const { cache } = testbed.client('reader')
+    await cache.start()
+    rejectCommands(testbed.node('n1:1'), KEY_READS, 'CLUSTERDOWN Hash slot not served')
+    const began = testbed.time.now
+    expect(await cache.getOrSet('key', () => 'loaded')).toBe('loaded')
+    expect(testbed.time.now - began).toBeLessThan(100)
   }))
