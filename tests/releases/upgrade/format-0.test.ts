@@ -277,3 +277,12 @@ describe('a value that could be JSON from 0.1 or a Buffer from 0.2', () => {
     }),
   )
 })
+
+it('a format 0 value with an unknown encryption key makes reads and migrate reject, and is kept', () =>
+  simulate(ONE_SERVER, async ({ oldest, newClient }) => {
+    oldest.set('key', 1, { secret: KEY })
+    const cache = newClient({ encryption: Buffer.alloc(32, 8) })
+    await expect(cache.get('key')).rejects.toThrow('a key that this client lacks')
+    await expect(migrate(cache)).rejects.toMatchObject({ code: 'UNCONVERTIBLE' })
+    expect(await newClient({ encryption: KEY }).get('key')).toBe(1)
+  }))

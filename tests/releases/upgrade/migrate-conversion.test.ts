@@ -361,3 +361,24 @@ it.each([/^GETRANGE mtaio:key 0 4095/, /^EVALSHA.* mtaio:key/])(
       expect([await migrate(newClient()), failure.count]).toEqual([{ ...NOTHING, converted: 1 }, 1])
     }),
 )
+
+it('migrate leaves the entries of a cache whose name starts with its own name and a colon', () =>
+  simulate(ONE_SERVER, async ({ old, newClient, runningClient }) => {
+    const neighbor = await runningClient({ namespace: 'mtaio:staging' })
+    await neighbor.set('key', 1)
+    old.clear()
+    expect(await migrate(newClient(), { force: true })).toEqual({ ...NOTHING, cleaned: 1 })
+    expect(await neighbor.get('key')).toBe(1)
+  }))
+
+it.each([/^MGET.* mtaio:key/, /^EVALSHA.* mtaio:key/])(
+  "migrate doesn't restore an expired format 2 entry that's replaced just before %s",
+  (pattern) =>
+    simulate(ONE_SERVER, async ({ node, old, newClient, runningClient }) => {
+      await (await runningClient()).getOrSet('key', () => 'stale', { ...TAGGED, staleIfError: '1h' })
+      old.expireByTag('tag')
+      before(node, pattern, () => old.set('key', 'fresh'))
+      await migrate(newClient(), { force: true })
+      expect([await newClient().get('key'), oldKeysOn(node)]).toEqual(['fresh', []])
+    }),
+)

@@ -197,3 +197,33 @@ describe.each(['mixed', 'migrating'])(
       }))
   },
 )
+
+it("a client doesn't read an old entry while its own failed deleteByTag is waiting to be replayed", () =>
+  simulate(ONE_SERVER, async ({ node, old, runningClient, sleep }) => {
+    old.set('key', 'stale', TAGGED)
+    old.set('unrelated', 1)
+    const cache = await runningClient()
+    const failure = rejectCommands(node, /^EVAL.*tag/, 'ERR try again later')
+    await expect(cache.deleteByTag('tag')).rejects.toThrow('try again later')
+    expect(await cache.getOrSet('key', () => 'fresh', TAGGED)).toBe('fresh')
+    failure.stop()
+    await sleep(10_000)
+    expect(old.get('key')).not.toBe('stale')
+    expect(await cache.get('unrelated')).toBe(1)
+  }))
+
+it.each([ONE_SERVER, CLUSTER])(
+  'a commit on $name stores all its writes if an old client invalidated the tag of one before it began',
+  (topology) =>
+    simulate(topology, async ({ old, runningClient, sleep }) => {
+      old.announce()
+      const cache = await runningClient()
+      old.deleteByTag('tag')
+      await sleep(2000)
+      await cache.transaction(async (transaction) => {
+        await transaction.set('{t}plain', 1)
+        await transaction.set('{t}tagged', 2, TAGGED)
+      })
+      expect([old.get('{t}plain'), old.get('{t}tagged')]).toEqual([1, 2])
+    }),
+)

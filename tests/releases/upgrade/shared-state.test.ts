@@ -2,6 +2,8 @@
 import { migrate } from '@mtaio/distributed'
 import { describe, expect, it } from 'vitest'
 import { delayCommands, recordCommands } from '#kit/simulated/commands.js'
+import { recordEvents } from '#kit/simulated/events.js'
+import { PubSubServer } from '#kit/simulated/pub-sub.js'
 import { contentOf } from './old-data.js'
 import {
   formatOn,
@@ -253,3 +255,56 @@ describe('when an old client starts using a current cache', () => {
       expect([stateOn(nodes[1]), old.on(nodes[1]).get('key')]).toEqual(['mixed', undefined])
     }))
 })
+
+describe('a near cache on a server without client tracking', () => {
+  it('is bypassed with NEAR_REFUSED once an old client appears, and works again after the migration', () =>
+    simulate(ONE_SERVER, async ({ node, old, newClient, runningClient, sleep, keepReading }) => {
+      new PubSubServer(node)
+      const cache = await runningClient({ nearCache: true })
+      const { codes } = recordEvents(cache)
+      await cache.set('key', 'stale')
+      await keepReading(cache, 3000)
+      await cache.get('key')
+      const stateReads = recordCommands(node, STATE_READS)
+      await sleep(3000)
+      expect([codes, stateReads]).toEqual([[], []])
+
+      old.announce()
+      old.set('key', 'fresh')
+      await sleep(3000)
+      expect(codes).toEqual(['NEAR_REFUSED'])
+      expect(await cache.get('key')).toBe('fresh')
+
+      await migrate(newClient(), { force: true })
+      await sleep(15_000)
+      await keepReading(cache, 3000)
+      await cache.get('key')
+      const reads = recordCommands(node, /mtaio:key/)
+      expect([await cache.get('key'), reads]).toEqual(['fresh', []])
+    }))
+})
+
+it("a client keeps reading the state from the servers that are up, and doesn't wait for one that's down", () =>
+  simulate(REPLICAS, async ({ testbed, node, nodes, runningClient, sleep, keepReading }) => {
+    storeOn(nodes, STATE, 'mixed 1')
+    const cache = await runningClient()
+    const events = recordEvents(cache)
+    testbed.network.isolate(nodes[1].id)
+    await keepReading(cache, 10_000)
+    expect(events.nodes).toEqual([`${nodes[1].id} down`])
+    await sleep(2000)
+    storeOn([node], STATE, 'migrating 2')
+    const start = testbed.time.now
+    await cache.set('key', 1)
+    expect(formatOn(node, 'key')).toBe(2)
+    expect(testbed.time.now - start).toBeLessThan(100)
+  }))
+
+it("a client doesn't return an invalidated entry while it's still confirming that an old client has appeared", () =>
+  simulate(ONE_SERVER, async ({ node, old, runningClient }) => {
+    const cache = await runningClient()
+    await cache.set('key', 1, TAGGED)
+    delayCommands(node, STATE_READS, 400)
+    old.deleteByTag('tag')
+    expect([await cache.get('key'), await cache.get('key'), stateOn(node)]).toEqual([undefined, undefined, 'current'])
+  }))

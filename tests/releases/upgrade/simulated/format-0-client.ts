@@ -21,7 +21,7 @@ export const STALE_WINDOW = { ms: 4 * MINUTE, code: 47 }
 interface SetOptions {
   readonly tags?: readonly string[]
   readonly hasStaleWindow?: boolean
-  readonly secret?: Uint8Array
+  readonly secret?: Uint8Array | undefined
 }
 
 export class Format0Client {

@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import {
+  ABANDONED_AFTER,
   createResolvedNote,
   isResolvedNote,
   MIN_RECORD_RETENTION,
@@ -10,6 +11,7 @@ import {
   notesIn,
   RESOLVED_NOTE_TTL,
   type ReadSummary,
+  restartNoteFor,
   withNote,
   writerBeside,
 } from './note.js'
@@ -64,6 +66,14 @@ describe('missed-write notes stored under one key', () => {
     for (const random of [0, 0.3, 0.999]) expect(noteKeyOf('c', writerBeside(77, random))).toBe(noteKeyOf('c', 77))
   })
 
+  it("aren't merged if they're about a restart, or if their writer may still be running", () => {
+    const exited = [2, 3, 4, 5, 6, 7].map((writer) => noteOf({ writer, at: NOW - ABANDONED_AFTER - 1 }))
+    const kept = [restartNoteFor('a', NOW), noteOf({ writer: 8, at: NOW - ABANDONED_AFTER })]
+    expect(add([...exited, ...kept], noteOf())).toEqual([expect.objectContaining({ writer: 99 }), ...kept, noteOf()])
+  })
+
+  it("aren't written again if they're unchanged", () => expect(add([noteOf()], noteOf())).toBeUndefined())
+
   it('are skipped when malformed', () => {
     expect(notesIn([null, 7, { servers: 'a' }, { ...noteOf(), until: 'x' }, noteOf()]).map(isResolvedNote)).toEqual([
       false,
@@ -80,6 +90,10 @@ describe('given a note that server a missed writes', () => {
     ['only a holds, once a tombstone may have gone', true, {}, {}, LATER],
     ['only a holds, while b would still show a tombstone', false, {}, {}, NOW],
     ['b lacks although it has missed nothing', true, {}, { isDenied: true }, NOW],
+    ['was written at the time of the last missed change', true, { isAbandoned: true }, { writtenAt: NOW }, LATER],
+    ['b still lacks after five seconds', true, {}, { isDenied: true, writtenAt: NOW }, NOW + 5000],
+    ['b lacks, although its writer has exited', true, { isAbandoned: true }, { isDenied: true, writtenAt: NOW }, NOW],
+    ['a whole strict quorum holds', false, { isAbandoned: true }, { answered: ['a'], isQuorum: true }, LATER],
     ['is still on its way to b', false, {}, { isDenied: true, writtenAt: NOW }, NOW],
     ['b holds, too', false, { isAbandoned: true }, { holders: ['a', 'b'] }, LATER],
     ['was written after the missed changes', false, { isAbandoned: true }, { writtenAt: NOW + 1 }, 2 * LATER],

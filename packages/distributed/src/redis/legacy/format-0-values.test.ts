@@ -79,6 +79,7 @@ describe('decoding malformed format 0 payloads', () => {
     ['a reference to nothing', 2, false, pointer, /leads nowhere/],
     ['a compressed value without a length', 1, true, [1, 0], /cut short/],
     ['a set without members', 2, false, [0xd4, 0x73, 0, 1], /array is missing/],
+    ['an unknown extension', 2, false, [0xd4, 0x01, 0, 0x92, 0xa0, 0xa0], /extension/],
     ['an unknown typed array', 2, false, [0xd4, 0x74, 99], /unknown typed array/],
     ['an error without a message', 2, false, [0xd4, 0x65, 0, 0x91, 0xa0], /no name or message/],
     [

@@ -62,7 +62,7 @@ describe.each(CLIENTS)('a cache on a client from %s', (_, connect) => {
       expect([...found.values()]).toEqual(['größe', undefined, undefined])
     }
     await cache.close()
-    expect([await client.ping(), proxy.accepted]).toEqual(['PONG', 1])
+    expect([await client.echo('open'), proxy.accepted]).toEqual(['open', 1])
   })
 
   it('loads values during an outage, and replays a failed delete once the client has reconnected', async () => {
