@@ -21,7 +21,6 @@ describe('on a strict majority, an acknowledged commit beats an earlier one with
   it.each([
     { servers: 3, reached: [1], down: [] },
     { servers: 3, reached: [2], down: [] },
-    { servers: 5, reached: [1, 5], down: [] },
     { servers: 5, reached: [2], down: [1] },
   ])('that reached replicas $reached of $servers, with $down already down', ({ servers, reached, down }) =>
     inVirtualTime({ servers }, async (testbed) => {

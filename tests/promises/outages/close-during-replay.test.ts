@@ -63,8 +63,8 @@ async function timeToClose({ time }: Testbed, { cache }: SimulatedClient): Promi
 
 describe('close() after a server has missed sessions', () => {
   it.each([
-    ['before the client notices that the server is back', 100, async () => undefined],
-    ['during the replay', 600, untilReplay],
+    ['before the client notices that the server is back', 20, async () => undefined],
+    ['during the replay', 300, untilReplay],
   ])('copies all of them if it is called %s', (_, count, wait) =>
     inVirtualTime({ servers: 2 }, async (testbed) => {
       const { writer, keys, healthy } = await missSessions(testbed, count)

@@ -86,7 +86,7 @@ describe('in a large fleet', { timeout: TIMEOUT }, () => {
   )
 
   it('the repair ends within ten seconds of an outage during which the clients were replaced', () =>
-    withFleet(100, async (fleet) => {
+    withFleet(150, async (fleet) => {
       await redeployDuringOutage(fleet, 'closed')
       await fleet.read(6)
 
