@@ -120,7 +120,7 @@ it.each(['READONLY', 'NOREPLICAS', 'NOPERM', 'OOM'])('a server that rejects writ
 
 it('a server that comes back with a full disk is marked as up, although it rejects PING', () =>
   inScenario(ONE_SERVER, async ({ node, cache, events, recover }) => {
-    node.goDown()
+    rejectCommands(node, /./, LOADING)
     await expect(cache.get('key')).rejects.toThrow()
     rejectCommands(node, /^PING/, 'MISCONF unable to persist to disk')
     await recover()
@@ -184,6 +184,17 @@ it.each<[string, (cache: Cache) => Promise<unknown>]>([
     expect(await durationOf(testbed, call(cache.with({ timeout: '1m' })))).toBeLessThan(1500)
   }),
 )
+
+it('a high-latency server gets longer to respond, and the error says how long', () =>
+  inScenario(ONE_SERVER, async ({ testbed, node, cache }) => {
+    const causes: unknown[] = []
+    cache.on('node-down', (_, cause) => causes.push(cause))
+    testbed.network.useLink({ roundTrip: 150, operationTimeout: 2000 })
+    for (let i = 0; i < 40; i++) await cache.get('key')
+    await hang(testbed, node)
+    await Promise.allSettled(['a', 'b', 'c'].map((key) => cache.has(key)))
+    expect(String(causes[0])).toMatch(/at least [5-9]\d\d ms/)
+  }))
 
 describe('start()', () => {
   it('rejects if the server reports its time but serves no reads', () =>

@@ -41,3 +41,9 @@ it('a change gives up after 20 conflicts', () =>
     expect(await append(client, 'b')).toMatchObject({ code: 'CATCHING_UP' })
     expect(outdatedReads.count).toBe(20)
   }))
+
+it('a change that returns no document succeeds without writing', () =>
+  inScenario(ONE_SERVER, async ({ node, client }) => {
+    expect(await changeDocument(client.set.all[0], KEY, () => undefined)).toBeUndefined()
+    expect(node.engine.peek(KEY)).toBeUndefined()
+  }))
