@@ -3,14 +3,14 @@
  * tests are skipped locally. On CI they fail instead, so that they can't be skipped unnoticed.
  */
 import { execFile, spawn } from 'node:child_process'
-import { createHash } from 'node:crypto'
 import { existsSync, realpathSync, rmSync, statSync } from 'node:fs'
-import { cp, mkdir, mkdtemp, rename, rm } from 'node:fs/promises'
+import { cp, mkdir, mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { promisify } from 'node:util'
 import mysql from 'mysql2/promise'
+import { dataTemplate } from './data-template.js'
 import { closeAfterTest, findProgram, freePort } from './redis-server.js'
 
 export type MysqlKind = 'mysql' | 'mariadb'
@@ -224,24 +224,13 @@ function launch(program: string, flags: readonly string[]): Running {
   return running
 }
 
-/**
- * Returns a data directory to copy. Initializing one takes much longer than a start, so it is kept in the system's temporary
- * folder, for each build of the server.
- */
-async function initializedData(kind: MysqlKind, program: string): Promise<string> {
-  const build = JSON.stringify([program, statSync(program).mtimeMs, process.getuid?.(), flagsOf(kind, {})])
-  const template = join(
-    tmpdir(),
-    `mtaio-${kind}-template-${createHash('sha256').update(build).digest('hex').slice(0, 12)}`,
-  )
-  if (existsSync(template)) return template
-
-  const draft = await mkdtemp(`${template}-`)
-  const datadir = join(draft, 'data')
+/** Returns a data directory to copy. */
+function initializedData(kind: MysqlKind, program: string): Promise<string> {
+  const inputs = [program, statSync(program).mtimeMs, process.getuid?.(), flagsOf(kind, {})]
   const run = promisify(execFile)
-  try {
+  return dataTemplate(join(tmpdir(), `mtaio-${kind}-template`), inputs, async (datadir) => {
     await mkdir(datadir)
-    const flags = flagsOf(kind, { datadir, tmpdir: draft })
+    const flags = flagsOf(kind, { datadir, tmpdir: dirname(datadir) })
     if (kind === 'mysql') {
       await run(program, [...flags, '--initialize-insecure'])
       // This file holds the server's UUID. Without it, each copy makes up its own.
@@ -257,12 +246,5 @@ async function initializedData(kind: MysqlKind, program: string): Promise<string
         '--skip-name-resolve',
       ])
     }
-    await rename(datadir, template).catch((error: unknown) => {
-      // Another test file may have created the template first.
-      if (!existsSync(template)) throw error
-    })
-  } finally {
-    await rm(draft, { recursive: true, force: true })
-  }
-  return template
+  })
 }
