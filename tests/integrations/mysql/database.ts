@@ -2,12 +2,12 @@
 import { type Cache, TTLCache } from '@mtaio/core'
 import { followMysql, type MysqlOptions } from '@mtaio/core/mysql'
 import mysql from 'mysql2/promise'
-import { afterAll, beforeAll, describe, expect, onTestFinished } from 'vitest'
+import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished } from 'vitest'
 import { MYSQL_KINDS, type MysqlKind, type MysqlServer, requireMysql, startMysql } from '#kit/servers/mysql-server.js'
 
 export { ALL_FOLLOWED, ALL_POSTS, BY_SYNC, eventually, probe, probeBlog, readName } from '../postgres/database.js'
 
-import { BLOG_TABLES, BY_SYNC } from '../postgres/database.js'
+import { BLOG_TABLES, BY_SYNC, eventually } from '../postgres/database.js'
 
 type Tables = MysqlOptions['tables']
 
@@ -39,9 +39,23 @@ export function onBothServers(define: (shared: SharedServer) => void): void {
         server = await startMysql(kind)
       })
       afterAll(() => server?.stop())
+      if (kind === 'mariadb') beforeEach(() => waitForCheckpoint(server))
       define({ kind, server: () => server, open: (schema, tables) => openDatabase(server, schema, tables) })
     })
   }
+}
+
+/**
+ * Waits until MariaDB has finished an earlier test's log rotation, which it does in the background. Until the new
+ * file's checkpoint, a starting follower can't tell which commits are visible, so it invalidates whole tables.
+ */
+async function waitForCheckpoint(server: MysqlServer): Promise<void> {
+  await eventually(async () => {
+    await server.query('flush local engine logs')
+    const [{ File }] = await server.query('show master status')
+    const events = await server.query(`show binlog events in '${File}'`)
+    return events.some(({ Event_type, Info }) => Event_type === 'Binlog_checkpoint' && Info === File)
+  }).toBe(true)
 }
 
 let databases = 0
