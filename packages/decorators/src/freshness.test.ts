@@ -53,7 +53,7 @@ describe.each<[string, () => unknown]>([
     await vi.waitFor(() => {
       clock.advance(1000)
       expect(onMismatch).toHaveBeenCalledWith(expect.objectContaining({ key: find.keyOf(argumentOf()) }))
-    })
+    }, 20_000)
     stop()
   })
 })

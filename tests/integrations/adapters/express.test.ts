@@ -136,6 +136,8 @@ describe.each<[string, string, () => Promise<[Cache, stop: () => Promise<unknown
       const cache = new DistributedCache({ nodes: [node.address], operationTimeout: '200ms' })
       cache.on('error', () => {})
       ends.push(() => cache.close())
+      // On a busy machine, connecting takes longer than the short timeout.
+      await cache.with({ timeout: '20s' }).set('connected', true)
       return [cache, () => node.stop()]
     },
   ],

@@ -172,7 +172,7 @@ describe('explain', () => {
     const nodes = await startNodes(2)
     const cache = openCache(nodes, { operationTimeout: 0.3 })
     cache.on('error', () => {})
-    await cache.set('a', 1)
+    await cache.with({ timeout: '20s' }).set('a', 1)
     await nodes[0]!.stop()
     const { state, replicas } = await explain(cache, 'a')
     expect([state, replicas.map((each) => each.state).sort()]).toEqual(['live', ['live', 'unreachable']])
