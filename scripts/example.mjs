@@ -6,7 +6,7 @@ import { become, prepare, root } from './lib/run.mjs'
 const [name, ...args] = process.argv.slice(2)
 const names = readdirSync(join(root, 'examples')).filter(canStart)
 if (!names.includes(name)) {
-  console.error(`npm run example -- NAME, where NAME is one of: ${names.join(', ')}`)
+  console.error(`Usage: npm run example -- NAME, where NAME is one of: ${names.join(', ')}`)
   process.exit(1)
 }
 const folder = `examples/${name}`

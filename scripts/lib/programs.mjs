@@ -9,7 +9,7 @@ const DEBIAN_POSTGRES = '/usr/lib/postgresql'
 /** Each is looked for where its helper in tests/kit/servers looks. */
 const PROGRAMS = [
   {
-    tests: 'tests against real Redis servers, a Cluster and Sentinels',
+    tests: 'tests against Redis, Redis Cluster, and Sentinel',
     debianPackage: 'redis-server',
     variable: 'MTAIO_REDIS_SERVER',
     isInstalled: () => isOnPath('redis-server') || isOnPath('valkey-server'),
@@ -72,7 +72,7 @@ export function whatIsMissing(run) {
       if (process.platform === 'win32')
         return `${tests}. They need ${debianPackage} and POSIX signals: run them in WSL.`
       const install = `Install ${debianPackage} (on Debian or Ubuntu: .ci/install ${debianPackage})`
-      return `${tests}. ${install}${variable ? `, or give its path in ${variable}` : ''}.`
+      return `${tests}. ${install}${variable ? `, or set ${variable} to its path` : ''}.`
     })
 }
 

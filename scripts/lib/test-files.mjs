@@ -14,13 +14,13 @@ const NEEDS_OWN_PROCESS = [
   /resetModules|vi\.(mock|doMock|stubGlobal|stubEnv)\(|globalThis|reflect-metadata|node:test/,
   /process\.(env|chdir|on|once)\b/,
   // A warning of each kind is emitted once per process.
-  /emitWarning|'warn(ing)?'/,
+  /emitWarning|(console|process), 'warn/,
   // The caches of other files would refresh the cached time.
   /\bcoarse\[/,
   // Garbage of other files would count.
   MEASURES_GARBAGE,
-  // The first starts another Node, and the second registers its cleanup when it is imported.
-  /needsSqlite|core-process\.js/,
+  // This helper registers its cleanup when it's imported.
+  /core-process\.js/,
 ]
 
 /**
@@ -56,6 +56,8 @@ export function filesByProject(folder = '') {
     const kind = NEEDS_OWN_PROCESS.some((sign) => sign.test(text)) ? 'isolated' : 'shared'
     if (!path.endsWith('.deep.test.ts')) files[kind].push(path)
     else if (NEEDS_OLDEST_NODE.test(path) || MEASURES_GARBAGE.test(text)) files.deep.push(path)
+    // These tests lock files and fill disks, and take so long that sharing a process would save little.
+    else if (text.includes('needsSqlite')) files['deep-isolated'].push(path)
     else files[`deep-${kind}`].push(path)
   }
   return files
