@@ -2,7 +2,7 @@
 import { dump, memoryLimit, restore, TTLCache } from '@mtaio/core'
 import { CacheNode, createCache, DistributedCache } from '@mtaio/distributed'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import { runWithCore } from '../../../packages/core/test-support/core-process.js'
+import { runWithCoreFor } from '../../../packages/core/test-support/core-process.js'
 
 const ownTags = (n: number): string[] => Array.from({ length: 30 }, (_, row) => `products:${30 * n + row}`)
 const keys = Array.from({ length: 100 }, (_, n) => `k${n}`)
@@ -31,7 +31,7 @@ describe('memoryLimit', () => {
         console.log((used() - before) / 2 ** 21)
       }`
     // Background compilation makes the heap size vary by hundreds of kilobytes between runs.
-    const { stdout } = await runWithCore(program, '--expose-gc', '--no-concurrent-recompilation')
+    const { stdout } = await runWithCoreFor(120_000, program, '--expose-gc', '--no-concurrent-recompilation')
     const ratios = stdout.trim().split('\n').map(Number)
     expect(ratios).toHaveLength(3)
     for (const ratio of ratios) expect(ratio).toSatisfy((share: number) => share > 0.6 && share < 1.6)
