@@ -22,7 +22,7 @@ it('a server that refuses connections is marked as down immediately, and pinged 
     const onDown = vi.fn()
     cache.on('node-down', onDown)
     node.goDown()
-    const reading = expect(cache.get('key')).rejects.toThrow('refuses connections')
+    const reading = expect(cache.get('key')).rejects.toMatchObject({ node: node.id })
     await testbed.sleep(3)
     expect(onDown.mock.calls).toMatchObject([[node.id, { message: 'n1:1 refuses connections' }]])
     expect(cache.getStats().nodes).toMatchObject([{ up: false, errors: 1, timeouts: 0 }])
