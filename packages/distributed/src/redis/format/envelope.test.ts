@@ -240,3 +240,8 @@ describe('a tombstone', () => {
     expect(encoded.map(isGap)).toEqual([true, true, false, false])
   })
 })
+
+it('only bytes that start with a known format and are long enough have a version', () => {
+  expect([0, 1, 2, 3].map((format) => hasVersion(new Uint8Array(16).fill(format)))).toEqual([false, true, true, false])
+  expect(hasVersion(new Uint8Array(15).fill(2))).toBe(false)
+})
