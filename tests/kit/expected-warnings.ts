@@ -10,6 +10,7 @@ const EXPECTED = [
   /^loading 'foreign' in the namespace/,
   // Tests of failures without an error listener.
   /^verifyHits could not check the hit on 'a'/,
+  /^the lock had expired or was removed when its function ended/,
   /^@mtaio\/core\/http: Error: down/,
   /^@mtaio\/core\/next: CacheClosedError/,
   /^a callback or background task failed: CacheLoadError: refreshing 'a'/,
