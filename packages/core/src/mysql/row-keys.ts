@@ -30,7 +30,7 @@ export interface FollowedColumn {
   /** The column's index in a row. */
   readonly place: number
   /** Normalizes the column's values for row keys. */
-  readonly speller: Normalizer
+  readonly normalizer: Normalizer
 }
 
 /** Values are truncated to this many characters in tags, so long values with the same prefix share a tag. */
@@ -63,17 +63,17 @@ export function normalizerOf(type: string, collation: string): Normalizer | unde
  *
  * @throws `CacheKeyError` if the value is invalid for the column's type.
  */
-export function keysOfValue(table: string, { name, speller }: FollowedColumn, value: unknown): string[] | null {
+export function keysOfValue(table: string, { name, normalizer }: FollowedColumn, value: unknown): string[] | null {
   if (value === null) return [nullKey(name), unknownKey(name)]
-  const normalized = speller.ofValue(value)
-  if (normalized === undefined) throw invalid(`${table}.${name}`, speller.expected, value, CacheKeyError)
+  const normalized = normalizer.ofValue(value)
+  if (normalized === undefined) throw invalid(`${table}.${name}`, normalizer.expected, value, CacheKeyError)
   return normalized === null ? null : [valueKey(name, normalized), unknownKey(name)]
 }
 
 /** Returns the row key, such as `id=7`, for a column value read from the binary log. */
-export function keyOfCell({ name, speller }: FollowedColumn, cell: Cell): string {
+export function keyOfCell({ name, normalizer }: FollowedColumn, cell: Cell): string {
   if (cell === null) return nullKey(name)
-  const normalized = cell === undefined || cell.length > MAX_CELL_BYTES ? null : speller.ofBytes(cell)
+  const normalized = cell === undefined || cell.length > MAX_CELL_BYTES ? null : normalizer.ofBytes(cell)
   return normalized === null ? unknownKey(name) : valueKey(name, normalized)
 }
 

@@ -18,7 +18,7 @@ export class Schema implements SchemaObserver {
   readonly #tables: ReadonlyMap<Table, TableName>
   #watchedTables: WatchedTables | undefined
   /** The tables whose `CREATE TABLE` text must be checked for changes on the next refresh. */
-  readonly #doubted = new Set<string>()
+  readonly #needsRecheck = new Set<string>()
   /**
    * The tables to reload even if their `CREATE TABLE` text is unchanged, because their columns may have been read
    * between an `ALTER` and a second one that reverted it.
@@ -45,20 +45,20 @@ export class Schema implements SchemaObserver {
    */
   sawTableId(table: TableName, id: number): void {
     const identifier = identifierOf(table)
-    if (this.#tableIds.get(identifier) !== id) this.#doubted.add(identifier)
+    if (this.#tableIds.get(identifier) !== id) this.#needsRecheck.add(identifier)
     this.#tableIds.set(identifier, id)
   }
 
   /** Schedules a recheck of every table. Used when the follower skips part of the log and may have missed DDL. */
-  doubtAll(): void {
-    for (const table of this.#watchedTables?.watched ?? []) this.#doubted.add(identifierOf(table))
+  recheckAll(): void {
+    for (const table of this.#watchedTables?.watched ?? []) this.#needsRecheck.add(identifierOf(table))
   }
 
   /**
    * Schedules a reload of tables with setup errors, because a fix such as a `GRANT` doesn't show up in the table's
    * events.
    */
-  doubtProblems(): void {
+  recheckProblems(): void {
     for (const table of this.#watchedTables?.watched ?? []) if (table.problem) this.mayBeAltered(table)
   }
 
@@ -67,7 +67,8 @@ export class Schema implements SchemaObserver {
    * has changed.
    */
   async refresh(): Promise<WatchedTables> {
-    if (this.#watchedTables !== undefined && this.#doubted.size + this.#altered.size === 0) return this.#watchedTables
+    if (this.#watchedTables !== undefined && this.#needsRecheck.size + this.#altered.size === 0)
+      return this.#watchedTables
     const definitions = new Map<string, Definition>()
     const names = [...this.#tables.values()]
     let hasChanged = false
@@ -79,7 +80,7 @@ export class Schema implements SchemaObserver {
       definitions.set(identifierOf(name), definition)
       names.push(...definition.foreignKeys.map(({ parent }) => parent))
     }
-    this.#doubted.clear()
+    this.#needsRecheck.clear()
     this.#altered.clear()
     for (const identifier of this.#tableIds.keys()) if (!definitions.has(identifier)) this.#tableIds.delete(identifier)
     if (this.#watchedTables === undefined || hasChanged)
@@ -90,7 +91,7 @@ export class Schema implements SchemaObserver {
   async #definitionOf(name: TableName, known: Definition | undefined): Promise<Definition> {
     const identifier = identifierOf(name)
     const usable = this.#altered.has(identifier) ? undefined : known
-    if (usable !== undefined && !this.#doubted.has(identifier)) return usable
+    if (usable !== undefined && !this.#needsRecheck.has(identifier)) return usable
     return readDefinition(this.connection, this.server, name, usable)
   }
 }

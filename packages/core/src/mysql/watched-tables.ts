@@ -167,7 +167,7 @@ function followColumn(table: string, { columns, followed }: Watched, name: strin
   if (column.isVirtual) return refused('the binary log may omit a virtual column: make it a stored column')
   const normalizer = normalizerOf(column.type, column.collation)
   if (normalizer === undefined) return refused('its type or collation is unsupported: leave the column out')
-  followed.set(name, { name, place, speller: normalizer })
+  followed.set(name, { name, place, normalizer })
   return undefined
 }
 

@@ -85,7 +85,7 @@ function databaseStateOf(access: FollowerAccess): DatabaseState {
   if (known !== undefined) return known
   const problems = new Problems(namespaceOf(access.cache, 'cacheQueries'))
   const follower = new TimedFollower(access, problems)
-  const database = { problems, follower, analyses: new CacheabilityAnalyzer(access.queries, follower, problems) }
+  const database = { problems, follower, analyzer: new CacheabilityAnalyzer(access.queries, follower, problems) }
   databaseByFollower.set(access, database)
   follower.start()
   return database

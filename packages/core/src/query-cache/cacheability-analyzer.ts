@@ -56,7 +56,7 @@ export interface Reader {
 }
 
 interface Remembered {
-  verdictFor: CacheabilityByRole
+  cacheabilityFor: CacheabilityByRole
   expiresAt: number
 }
 
@@ -84,10 +84,10 @@ export class CacheabilityAnalyzer {
     // Set the entry again to mark it as recently used.
     if (remembered !== undefined) byShape.set(key, remembered, 1)
     const expiresAt = remembered?.expiresAt ?? LONG_AGO
-    if (expiresAt === FOREVER || expiresAt > systemClock.now()) return remembered!.verdictFor(role)
+    if (expiresAt === FOREVER || expiresAt > systemClock.now()) return remembered!.cacheabilityFor(role)
     const isWorthIt = isRepeated || this.#started < ANALYSES_AT_FIRST_SIGHT
     if (isWorthIt && this.#waiting < MAX_WAITING && this.#tokens() >= 1) return undefined
-    return remembered?.verdictFor(role) ?? NOT_ANALYSED
+    return remembered?.cacheabilityFor(role) ?? NOT_ANALYSED
   }
 
   /**
@@ -97,7 +97,7 @@ export class CacheabilityAnalyzer {
     const known = this.known(catalog, statement, reader)
     if (known !== undefined) return known
     const { path } = reader
-    const remembered: Remembered = { verdictFor: always(NOT_ANALYSED), expiresAt: FOREVER }
+    const remembered: Remembered = { cacheabilityFor: always(NOT_ANALYSED), expiresAt: FOREVER }
     this.#cacheabilityOf(catalog).set(statement.shape + path, remembered, 1)
     this.#bucket = { tokens: this.#tokens() - 1, at: systemClock.now() }
     this.#waiting++
@@ -113,7 +113,7 @@ export class CacheabilityAnalyzer {
   }
 
   async #analyse(catalog: CatalogSnapshot, { sample }: Statement, path: string): Promise<Remembered> {
-    if (this.follower.current() !== catalog) return { verdictFor: always(NOT_ANALYSED), expiresAt: LONG_AGO }
+    if (this.follower.current() !== catalog) return { cacheabilityFor: always(NOT_ANALYSED), expiresAt: LONG_AGO }
     // Ignore errors here, because the follower already reports an unreachable database.
     const answer = await analyse(this.queries, sample, path).catch(() => undefined)
     if (answer !== undefined && !('failure' in answer)) {
@@ -121,9 +121,9 @@ export class CacheabilityAnalyzer {
         // The database's catalog has changed, so prompt the follower to reread it. If all SELECTs run outside `cached`,
         // nothing else would, and this analysis would be retried forever.
         this.follower.noteSelect()
-        return { verdictFor: always(NOT_ANALYSED), expiresAt: systemClock.now() + RETRY_AFTER_CHANGE }
+        return { cacheabilityFor: always(NOT_ANALYSED), expiresAt: systemClock.now() + RETRY_AFTER_CHANGE }
       }
-      return { verdictFor: decideCacheability(answer, catalog.tagsByOid), expiresAt: FOREVER }
+      return { cacheabilityFor: decideCacheability(answer, catalog.tagsByOid), expiresAt: FOREVER }
     }
     if (answer?.failure.code === INSUFFICIENT_PRIVILEGE) {
       const text = `a query is not cached, because the follower cannot analyse it (${answer.failure.message})`
@@ -133,7 +133,7 @@ export class CacheabilityAnalyzer {
     const reason = answer
       ? `its analysis has failed with SQLSTATE ${answer.failure.code}`
       : 'its analysis got no answer'
-    return { verdictFor: always(unknown(reason)), expiresAt: systemClock.now() + RETRY_AFTER }
+    return { cacheabilityFor: always(unknown(reason)), expiresAt: systemClock.now() + RETRY_AFTER }
   }
 
   #tokens(): number {
