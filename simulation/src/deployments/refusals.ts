@@ -110,25 +110,25 @@ class RefusingRun {
     if (this.#postponed.size === 0) return reply
     const answers = Array.isArray(reply)
       ? reply
-      : [...this.#plan!.steps.map(() => ScriptStatus.done), ...this.#markersOn(node)]
+      : [...this.#plan!.operations.map(() => ScriptStatus.done), ...this.#markersOn(node)]
     return answers.map((answer, place) => (this.#postponed.has(place) ? ScriptStatus.full : answer))
   }
 
   #admitsInPlan(request: RequestReader, part: number, value: Uint8Array): boolean {
     this.#plan ??= new ScriptRun(request, Number(this.command[2]), this.engine)
-    const { steps, isAtomic } = this.#plan
-    const step = steps.find(({ key }) => key === part)
+    const { operations, isAtomic } = this.#plan
+    const step = operations.find(({ key }) => key === part)
     if (step === undefined) {
       // This write is to a marker. Steps that maintain a marker delete their own key first.
-      if (steps.some(({ action }) => action > Opcode.logPrefix)) this.free()
+      if (operations.some(({ action }) => action > Opcode.logPrefix)) this.free()
     } else if (step.action === Opcode.patch) this.free()
     else if (step.action === Opcode.logPrefix || (isTombstone(value) && (step.flags & Flag.KEEPS_OLDER) === 0))
       this.force()
     else if (this.#knowsIsFull && !isAtomic) {
-      this.#postponed.add(steps.indexOf(step))
+      this.#postponed.add(operations.indexOf(step))
       this.isPostponing = true
       return false
-    } else if (!this.#hasWritten && (isAtomic ? step === steps.at(-1) : steps.length === 1))
+    } else if (!this.#hasWritten && (isAtomic ? step === operations.at(-1) : operations.length === 1))
       this.#makeRoom(request, step, value)
     if (!this.#hasWritten) throw new Refused()
     return true

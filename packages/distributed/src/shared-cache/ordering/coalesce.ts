@@ -11,11 +11,11 @@ export type Outcome = { readonly result: unknown } | { readonly error: unknown }
 
 /** A group of queued operations, their results, and the single write that applies them all. */
 export interface CoalescedWrite {
-  readonly steps: readonly QueuedOperation[]
-  /** The result or error to deliver for each operation in `steps` once the write succeeds. */
+  readonly operations: readonly QueuedOperation[]
+  /** The result or error to deliver for each operation in `operations` once the write succeeds. */
   readonly outcomes: Outcome[]
   readonly write: PendingWrite
-  /** The last operation in `steps` that modifies the key. */
+  /** The last operation in `operations` that modifies the key. */
   readonly last: QueuedOperation
   /** Whether an invalidation that's already pending will delete the written entry. */
   readonly isSuperseded: boolean
@@ -40,7 +40,7 @@ export function coalesceWrites(
   const operations: QueuedOperation[] = []
   const outcomes: Outcome[] = []
   let last: QueuedOperation | undefined
-  let end: Omit<CoalescedWrite, 'steps' | 'outcomes'> | undefined
+  let end: Omit<CoalescedWrite, 'operations' | 'outcomes'> | undefined
   let count = 0
   for (let index = 0; ; index++) {
     const operation = queue[index]
@@ -65,7 +65,7 @@ export function coalesceWrites(
   }
   if (end === undefined) return undefined
   operations.length = count
-  return { steps: operations, outcomes, ...end }
+  return { operations, outcomes, ...end }
 }
 
 export function isOverwrite({ kind }: Request): boolean {
@@ -105,7 +105,7 @@ function writeAfter(
 
 function outcomeOf(first: QueuedOperation, operation: QueuedOperation, draft: Draft): Outcome {
   try {
-    draft.beginStep(operation.position, operation.calledAt)
+    draft.beginOperation(operation.position, operation.calledAt)
     return { result: apply(first, operation, draft) }
   } catch (error) {
     return { error }

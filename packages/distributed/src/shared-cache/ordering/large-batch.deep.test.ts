@@ -60,7 +60,7 @@ it.each([1, 2, 3])(
       expect(await run(root), story).toEqual(await run(localRoot))
     }
     await root.close()
-    const { reserve, backlog, batchBacklog } = stateOf(root, 'the test').entries.client.admission
-    expect([reserve.bytes, backlog.bytes, batchBacklog.bytes]).toEqual([0, 0, 0])
+    const { reserve, budget, batchBudget } = stateOf(root, 'the test').entries.client.admission
+    expect([reserve.bytes, budget.bytes, batchBudget.bytes]).toEqual([0, 0, 0])
   },
 )

@@ -11,8 +11,8 @@ const BYTES_PER_KEY = 400
 
 /** The memory budget that a batch counts against, and the callbacks through which it queues its keys. */
 export interface BatchOwner {
-  readonly backlog: PendingWriteBudget
-  /** Queues the change for one key. The batch's `stepEnded` is called when that change finishes. */
+  readonly budget: PendingWriteBudget
+  /** Queues the change for one key. The batch's `operationEnded` is called when that change finishes. */
   submit(key: string, request: Request): void
   onEnd(): void
 }
@@ -46,7 +46,7 @@ export class LargeBatch implements OperationCounter {
     this.#open = keys.length
     const weight = keys.reduce((sum, _, index) => sum + weightOf(requestAt(index), BYTES_PER_KEY), 0)
     this.#weightPerKey = Math.ceil(weight / keys.length)
-    owner.backlog.bytes += this.#weightPerKey * keys.length
+    owner.budget.bytes += this.#weightPerKey * keys.length
   }
 
   /** Queues the key's change immediately, if it's part of this batch and isn't queued yet. */
@@ -76,8 +76,8 @@ export class LargeBatch implements OperationCounter {
     this.#isSubmitting = false
   }
 
-  stepEnded(): void {
-    this.owner.backlog.bytes -= this.#weightPerKey
+  operationEnded(): void {
+    this.owner.budget.bytes -= this.#weightPerKey
     if (--this.#open > 0) return this.advance(1)
     this.owner.onEnd()
     this.#end()

@@ -13,7 +13,7 @@ export interface BackgroundParts {
   readonly file: CacheFile
   readonly queue: JobQueue
   readonly housekeeping: Housekeeping
-  readonly backlog: SqliteRetryQueue
+  readonly retryQueue: SqliteRetryQueue
   readonly clock: Required<Clock>
   onError(error: CacheError): void
 }
@@ -70,7 +70,7 @@ export class Background {
   }
 
   async #run(): Promise<void> {
-    const { housekeeping, backlog, file, onError } = this.parts
+    const { housekeeping, retryQueue, file, onError } = this.parts
     try {
       const isUrgent = await this.#step()
       this.#reported = undefined
@@ -81,7 +81,7 @@ export class Background {
       const isLocked = error instanceof CacheTimeoutError
       this.#schedule(isLocked ? PAUSE.unsaved : PAUSE.idle)
       // If deletions are queued for retry, their callers already received this error, so don't report it again.
-      if (isLocked || this.#isClosed || !backlog.isEmpty || error.code === this.#reported) return
+      if (isLocked || this.#isClosed || !retryQueue.isEmpty || error.code === this.#reported) return
       this.#reported = error.code
       onError(error)
     }
@@ -89,9 +89,9 @@ export class Background {
 
   /** Runs one housekeeping step. Returns `true` if urgent work remains. */
   async #step(): Promise<boolean> {
-    const { file, queue, housekeeping, backlog, clock } = this.parts
+    const { file, queue, housekeeping, retryQueue, clock } = this.parts
     file.closeIfReplaced()
-    if (!file.isOpen && backlog.isEmpty) return false
+    if (!file.isOpen && retryQueue.isEmpty) return false
     const deadline = clock.now() + LOCK_WAIT
     const chores = await queue.read({
       deadline,

@@ -27,7 +27,7 @@ export interface FullDiskParts {
   readonly disk: DiskShare
   readonly log: LogSize
   readonly eviction: Eviction
-  readonly backlog: SqliteRetryQueue
+  readonly retryQueue: SqliteRetryQueue
   now(): number
   readonly onEvicted?: ((count: number) => void) | undefined
 }
@@ -69,12 +69,12 @@ export class FullDisk {
    * @param attempted - The number of bytes that the failed transaction tried to store.
    */
   recover(error: CacheError, purpose: Purpose, attempted: number): Obstacle | undefined {
-    const { file, backlog, now } = this.parts
+    const { file, retryQueue, now } = this.parts
     const database = file.database()
     let outcome = this.#restartLog(database)
     // Reads and background cleanup don't justify evicting live entries, unless failed deletions are waiting to be
     // retried.
-    const mayEvict = purpose !== 'upkeep' || !backlog.isEmpty
+    const mayEvict = purpose !== 'upkeep' || !retryQueue.isEmpty
     if (mayEvict && outcome !== 'log in use') outcome = this.#makeRoom(database, attempted)
     if (outcome === 'done') return undefined
     const cause =
