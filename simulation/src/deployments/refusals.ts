@@ -69,7 +69,7 @@ class RefusingRun {
   #hasWritten = false
   /** Whether the script has noticed that the server is full. */
   #knowsIsFull = false
-  #plan: ScriptRun | undefined
+  #script: ScriptRun | undefined
   /** The indexes of the steps that the client must resend. */
   readonly #postponed = new Set<number>()
 
@@ -105,31 +105,34 @@ class RefusingRun {
     return true
   }
 
-  /** Returns the reply, with the `full` status for each postponed step. */
+  /** Returns the reply, with the `full` status for each postponed operation. */
   withPostponed(reply: Reply, node: DirectNode): Reply {
     if (this.#postponed.size === 0) return reply
     const answers = Array.isArray(reply)
       ? reply
-      : [...this.#plan!.operations.map(() => ScriptStatus.done), ...this.#markersOn(node)]
+      : [...this.#script!.operations.map(() => ScriptStatus.done), ...this.#markersOn(node)]
     return answers.map((answer, place) => (this.#postponed.has(place) ? ScriptStatus.full : answer))
   }
 
   #admitsInPlan(request: RequestReader, part: number, value: Uint8Array): boolean {
-    this.#plan ??= new ScriptRun(request, Number(this.command[2]), this.engine)
-    const { operations, isAtomic } = this.#plan
-    const step = operations.find(({ key }) => key === part)
-    if (step === undefined) {
+    this.#script ??= new ScriptRun(request, Number(this.command[2]), this.engine)
+    const { operations, isAtomic } = this.#script
+    const operation = operations.find(({ key }) => key === part)
+    if (operation === undefined) {
       // This write is to a marker. Steps that maintain a marker delete their own key first.
       if (operations.some(({ action }) => action > Opcode.logPrefix)) this.free()
-    } else if (step.action === Opcode.patch) this.free()
-    else if (step.action === Opcode.logPrefix || (isTombstone(value) && (step.flags & Flag.KEEPS_OLDER) === 0))
+    } else if (operation.action === Opcode.patch) this.free()
+    else if (
+      operation.action === Opcode.logPrefix ||
+      (isTombstone(value) && (operation.flags & Flag.KEEPS_OLDER) === 0)
+    )
       this.force()
     else if (this.#knowsIsFull && !isAtomic) {
-      this.#postponed.add(operations.indexOf(step))
+      this.#postponed.add(operations.indexOf(operation))
       this.isPostponing = true
       return false
-    } else if (!this.#hasWritten && (isAtomic ? step === operations.at(-1) : operations.length === 1))
-      this.#makeRoom(request, step, value)
+    } else if (!this.#hasWritten && (isAtomic ? operation === operations.at(-1) : operations.length === 1))
+      this.#makeRoom(request, operation, value)
     if (!this.#hasWritten) throw new Refused()
     return true
   }
@@ -143,7 +146,7 @@ class RefusingRun {
     const slot = this.engine.find(request, key)
     if (slot < 0) return
     this.#hasWritten = store.valueLength(slot) >= value.length
-    if (this.#hasWritten || (!this.#plan!.isAtomic && (flags & Flag.KEEPS_OLDER) === 0)) store.delete(slot)
+    if (this.#hasWritten || (!this.#script!.isAtomic && (flags & Flag.KEEPS_OLDER) === 0)) store.delete(slot)
   }
 
   #markersOn(node: DirectNode): Reply[] {

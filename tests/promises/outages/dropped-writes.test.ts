@@ -28,7 +28,7 @@ async function drop(client: SimulatedClient, call: Promise<unknown>): Promise<vo
 }
 
 function overflow(client: SimulatedClient): void {
-  for (const replica of client.set.all) if (replica.missedWrites.size > 0) replica.onOverflow(true)
+  for (const replica of client.set.all) if (replica.retryQueue.size > 0) replica.onOverflow(true)
 }
 
 /** Drops a delete of `KEY`, and one of another key. The cleanup resends the last dropped write to test the server. */

@@ -101,7 +101,7 @@ async function open({ nodes, direct, fail }: Deployment, options: Partial<Distri
     await eventually(() => expect(codes).toContain('QUEUE_FULL'))
     await meanwhile?.()
     restore()
-    await eventually(() => expect(all.filter(({ missedWrites }) => missedWrites.size > 0).length).toBe(0))
+    await eventually(() => expect(all.filter(({ retryQueue }) => retryQueue.size > 0).length).toBe(0))
   }
   const survivors = async () => ({
     sessions: await countIn(reader.namespace('sessions'), USERS),
@@ -240,7 +240,7 @@ describe.runIf(requireRedis())('a retry queue overflow', { timeout: 240_000 }, (
       async () => proxies[1]!.begin(longer),
     )
     const { all } = (storeOf(writer) as RedisStore).replicas
-    const queued = () => nodes.map((node) => all.find(({ id }) => id === node)!.missedWrites.size > 0)
+    const queued = () => nodes.map((node) => all.find(({ id }) => id === node)!.retryQueue.size > 0)
     await eventually(() => expect(queued()).toEqual([false, true]))
     expect(await doctor(nodes)).not.toContain('has lost entries')
     for (const proxy of proxies) refuseScans(proxy)

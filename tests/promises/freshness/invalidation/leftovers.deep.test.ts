@@ -92,9 +92,8 @@ describe.runIf(requireRedis())('a delete or invalidation in the retry queue', ()
 
   /** Pushes the key deletes out of the retry queue. Real calls would take many seconds to fill it. */
   function overflow(cache: ReturnType<typeof openCache>) {
-    const [{ missedWrites }] = (storeOf(cache) as RedisStore).replicas.all
-    for (let i = 0; i < MAX_MISSED_WRITES; i++)
-      missedWrites.add({ id: `mtaio:{lost}${i}`, send: async () => undefined })
+    const [{ retryQueue }] = (storeOf(cache) as RedisStore).replicas.all
+    for (let i = 0; i < MAX_MISSED_WRITES; i++) retryQueue.add({ id: `mtaio:{lost}${i}`, send: async () => undefined })
   }
 
   it('still takes effect in a Redis Cluster if the queue overflows, and other slots keep their entries', async () => {

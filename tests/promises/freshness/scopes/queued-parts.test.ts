@@ -61,7 +61,7 @@ it("a parent entry on another server is invalidated even if the child's server r
 
   isUp = true
   write.mockRestore()
-  while (away.missedWrites.size > 0) await away.missedWrites.flush()
-  await reachable.missedWrites.flush()
+  while (away.retryQueue.size > 0) await away.retryQueue.flush()
+  await reachable.retryQueue.flush()
   expect(await visit()).toBe('new')
 })

@@ -39,7 +39,7 @@ export interface DistributedCacheStats extends SharedCacheStats {
 }
 
 export function statsOf(replica: Replica): NodeStats {
-  const { id, isUp, inFlight, errors, timeouts, missedWrites, latency } = replica
+  const { id, isUp, inFlight, errors, timeouts, retryQueue, latency } = replica
   const [p50, p95, p99] = [0.5, 0.95, 0.99].map((part) => latency.quantile(part)!)
   return Object.freeze({
     node: id,
@@ -47,7 +47,7 @@ export function statsOf(replica: Replica): NodeStats {
     inFlight,
     errors,
     timeouts,
-    hints: missedWrites.size,
+    hints: retryQueue.size,
     latency: p50 === undefined ? undefined : Object.freeze({ p50, p95: p95!, p99: p99! }),
   })
 }

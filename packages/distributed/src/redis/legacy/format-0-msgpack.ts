@@ -86,7 +86,7 @@ export class Format0Reader extends MsgpackReader {
     this.unfinished.set(id, cycle)
     const read = this.value(level)
     this.unfinished.delete(id)
-    const value = cycle.standIn === undefined ? read : fill(cycle.standIn, read)
+    const value = cycle.placeholder === undefined ? read : fill(cycle.placeholder, read)
     this.values.set(id, value)
     return value
   }
@@ -94,19 +94,19 @@ export class Format0Reader extends MsgpackReader {
   private pointedAt(id: number): unknown {
     const cycle = this.unfinished.get(id)
     if (cycle !== undefined) {
-      cycle.standIn ??= emptyContainerAt(this.bytes, cycle.start)
-      return cycle.standIn
+      cycle.placeholder ??= emptyContainerAt(this.bytes, cycle.start)
+      return cycle.placeholder
     }
     if (!this.values.has(id)) throw new Error('a reference leads nowhere')
     return this.values.get(id)
   }
 }
 
-/** A value that may contain itself. Pointers to it get a placeholder (`standIn`), which is populated afterward. */
+/** A value that may contain itself. Pointers to it get a placeholder, which is populated afterward. */
 interface Cycle {
   /** The offset of the value's first token. */
   readonly start: number
-  standIn?: object
+  placeholder?: object
 }
 
 function emptyContainerAt(bytes: Uint8Array, start: number): object {
@@ -116,12 +116,12 @@ function emptyContainerAt(bytes: Uint8Array, start: number): object {
   return first === FIXEXT1 && bytes[start + 1] === SET ? new Set() : {}
 }
 
-function fill(standIn: object, read: unknown): object {
-  if (standIn instanceof Map) for (const [key, value] of read as Map<unknown, unknown>) standIn.set(key, value)
-  else if (standIn instanceof Set) for (const member of read as Set<unknown>) standIn.add(member)
+function fill(placeholder: object, read: unknown): object {
+  if (placeholder instanceof Map) for (const [key, value] of read as Map<unknown, unknown>) placeholder.set(key, value)
+  else if (placeholder instanceof Set) for (const member of read as Set<unknown>) placeholder.add(member)
   else if (read instanceof Error) throw new Error('it has an error that contains itself')
-  else Object.assign(standIn, read)
-  return standIn
+  else Object.assign(placeholder, read)
+  return placeholder
 }
 
 /** Big-endian two's complement. */

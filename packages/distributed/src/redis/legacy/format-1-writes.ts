@@ -52,7 +52,7 @@ export function applyFormat1(
   oldServers: OldServers,
 ): Promise<Applied> {
   const run = (some: readonly Write[]): Promise<Applied> => runScript(node, some, options, oldServers)
-  const unseen = (write: Write): readonly string[] => oldLayoutOf(node.layout).apartFromEntry(timestampsOf(write))
+  const unseen = (write: Write): readonly string[] => oldLayoutOf(node.slotStrategy).apartFromEntry(timestampsOf(write))
   return writes.some((write) => unseen(write).length > 0)
     ? withTimestamps(node, writes, options, run, unseen)
     : run(writes)
@@ -107,7 +107,7 @@ async function runScript(
   options: ApplyOptions,
   oldServers: OldServers,
 ): Promise<Applied> {
-  const seen = (write: Write): readonly string[] => oldLayoutOf(node.layout).withEntry(timestampsOf(write))
+  const seen = (write: Write): readonly string[] => oldLayoutOf(node.slotStrategy).withEntry(timestampsOf(write))
   const stores = writes.filter(({ action }) => action !== Opcode.check)
   const timestamps = [...new Set(stores.flatMap(seen))]
   const conditions = writes.flatMap((write, index) => conditionsOf(write, index, seen(write)))
@@ -213,10 +213,10 @@ export async function incrementFormat1(
   },
 ): Promise<Incremented> {
   const { time } = node.deps
-  const { layout } = node
+  const { slotStrategy } = node
   const { deadline, mayStart } = options
   const timestamps = clearedKeysOf(space)
-  const oldLayout = oldLayoutOf(layout)
+  const oldLayout = oldLayoutOf(slotStrategy)
   const unseen = oldLayout.apartFromEntry(timestamps)
   const dead = unseen.length > 0 ? await newestTimestamp(node, unseen, { deadline }) : undefined
   if (dead !== undefined && 'error' in dead) return { kind: 'failed', ...dead }

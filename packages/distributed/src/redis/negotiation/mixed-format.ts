@@ -60,9 +60,9 @@ export interface MixedFormatDependencies {
 /**
  * - `'mixed'` writes format 1, because old clients can't read format 2.
  * - `'migrating'` writes format 2.
- * - `'doubted'` writes format 2 and treats old records as absent, because the key space isn't yet known to be mixed.
+ * - `'unconfirmed'` writes format 2 and treats old records as absent, because the key space isn't yet known to be mixed.
  */
-export type Mode = 'mixed' | 'migrating' | 'doubted'
+export type Mode = 'mixed' | 'migrating' | 'unconfirmed'
 
 /** A format 2 write's markers, and the timestamps that it must be newer than. */
 interface BothMarkers extends MarkerGroup {
@@ -70,7 +70,7 @@ interface BothMarkers extends MarkerGroup {
 }
 
 export class MixedFormat implements RecordFormat {
-  readonly hasHeads = false
+  readonly hasHeaders = false
   readonly invalidations: InvalidationFormat
   readonly #format2: Format2
   readonly #writer: Format2
@@ -129,7 +129,7 @@ export class MixedFormat implements RecordFormat {
   }
 
   decode(bytes: Uint8Array, key: string, node: string): StoredRecord {
-    if (bytes[0] !== FORMAT_1 || this.mode === 'doubted') return this.#format2.decode(bytes, key, node)
+    if (bytes[0] !== FORMAT_1 || this.mode === 'unconfirmed') return this.#format2.decode(bytes, key, node)
     const { encryption, format0, writesJson } = this.deps
     const ambiguous = writesJson || format0.isPresent ? undefined : 'buffer'
     return this.recordOf(decodeOldRecord(bytes, key, node, { encryption, ambiguous }), bytes, key)

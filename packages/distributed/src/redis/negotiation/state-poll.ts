@@ -28,7 +28,7 @@ export class StatePoll {
     const { replicas } = this
     if (this.#waiting === undefined) {
       const age = this.#age
-      if (age < (isSettled ? oldLayoutOf(replicas.layout).pollInterval : MAX_STATE_AGE / 2)) return undefined
+      if (age < (isSettled ? oldLayoutOf(replicas.slotStrategy).pollInterval : MAX_STATE_AGE / 2)) return undefined
       if (age < (this.agreed.state === 'current' ? MAX_CURRENT_AGE : MAX_STATE_AGE)) return void this.#poll()
     }
     if (deadline < replicas.deps.clock.now() + STATE_TIMEOUT) return this.refreshNow(deadline)
@@ -47,7 +47,8 @@ export class StatePoll {
 
   /** Returns a promise if the first read after an idle period must wait for the poll that its call started. */
   beforeJudging(deadline: number): Promise<void> | undefined {
-    if (this.#running === undefined || this.#age <= oldLayoutOf(this.replicas.layout).maxAgeForReads) return undefined
+    if (this.#running === undefined || this.#age <= oldLayoutOf(this.replicas.slotStrategy).maxAgeForReads)
+      return undefined
     return this.refreshNow(deadline).then(() => this.#excuseNextCalls())
   }
 

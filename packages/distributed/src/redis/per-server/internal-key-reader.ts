@@ -10,7 +10,7 @@ import type { KeyLayout } from './key-layout.js'
 /** The part of a `RemoteServer` that is used here. */
 interface Server {
   readonly id: string
-  readonly layout: KeyLayout
+  readonly slotStrategy: KeyLayout
   readonly probeDeadline: number
   request(command: Command, options: SendOptions): Promise<CommandResult>
 }
@@ -36,7 +36,7 @@ export class InternalKeyReader {
     this.#batch = undefined
     const options = { deadline: server.probeDeadline, background: true }
     const results = new Map<string, Promise<CommandResult>>()
-    for (const group of server.layout.groupsOf(keys)) {
+    for (const group of server.slotStrategy.groupsOf(keys)) {
       const result = server.request([group.length === 1 ? 'GET' : 'MGET', ...group], options)
       for (const [i, key] of group.entries()) {
         results.set(key, group.length === 1 ? result : result.then((all) => this.#itemOf(all, i)))

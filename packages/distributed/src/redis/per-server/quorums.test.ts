@@ -3,9 +3,13 @@ import { expect, it } from 'vitest'
 import { isStrictMajority, type QuorumOptions, quorumsFor, resolveQuorums } from './quorums.js'
 
 it.each<[number, QuorumOptions, object]>([
-  [1, {}, { copies: 1, read: 1, write: 1, isStrict: false }],
-  [5, {}, { copies: 2, read: 1, write: 2, isStrict: false }],
-  [3, { replicationFactor: '3', readQuorum: 2, quorum: 'strict' }, { copies: 3, read: 2, write: 2, isStrict: true }],
+  [1, {}, { replicationFactor: 1, read: 1, write: 1, isStrict: false }],
+  [5, {}, { replicationFactor: 2, read: 1, write: 2, isStrict: false }],
+  [
+    3,
+    { replicationFactor: '3', readQuorum: 2, quorum: 'strict' },
+    { replicationFactor: 3, read: 2, write: 2, isStrict: true },
+  ],
 ])('%i servers with the options %j use %j', (servers, options, expected) => {
   expect(resolveQuorums(servers, options)).toEqual(expected)
 })
@@ -28,7 +32,7 @@ it("a call's consistency overrides both quorums, and makes them strict unless it
 })
 
 it('quorums are a strict majority only if they are strict and overlap', () => {
-  expect(isStrictMajority({ copies: 3, read: 2, write: 2, isStrict: true })).toBe(true)
-  expect(isStrictMajority({ copies: 3, read: 1, write: 2, isStrict: true })).toBe(false)
-  expect(isStrictMajority({ copies: 3, read: 2, write: 2, isStrict: false })).toBe(false)
+  expect(isStrictMajority({ replicationFactor: 3, read: 2, write: 2, isStrict: true })).toBe(true)
+  expect(isStrictMajority({ replicationFactor: 3, read: 1, write: 2, isStrict: true })).toBe(false)
+  expect(isStrictMajority({ replicationFactor: 3, read: 2, write: 2, isStrict: false })).toBe(false)
 })

@@ -30,33 +30,36 @@ export interface QuorumOptions {
 
 export interface Quorums {
   /** The number of replicas of each key. */
-  readonly copies: number
+  readonly replicationFactor: number
   readonly read: number
   readonly write: number
   readonly isStrict: boolean
 }
 
-function checkQuorum(value: number | string, name: string, copies: number): number {
-  if (numberOf(value) > copies) {
+function checkQuorum(value: number | string, name: string, replicationFactor: number): number {
+  if (numberOf(value) > replicationFactor) {
     throw new CacheConfigError(
-      `${name} must be at most ${copies}, the number of servers that hold each key, not ${quoted(value)}: ` +
+      `${name} must be at most ${replicationFactor}, the number of servers that hold each key, not ${quoted(value)}: ` +
         'lower it, or raise replicationFactor, which needs at least as many nodes',
     )
   }
-  return checkInteger(value, name, 1, copies)
+  return checkInteger(value, name, 1, replicationFactor)
 }
 
 /** @throws CacheConfigError if an option is invalid */
 export function resolveQuorums(nodes: number, options: QuorumOptions): Quorums {
-  const { replicationFactor = Math.min(2, nodes), readQuorum = 1, quorum = 'sloppy' } = options
-  const copies = checkInteger(replicationFactor, 'replicationFactor', 1)
-  if (copies > nodes) {
-    throw new CacheConfigError(`replicationFactor must be at most ${nodes}, the number of nodes, not ${copies}`)
+  const { replicationFactor: given = Math.min(2, nodes), readQuorum = 1, quorum = 'sloppy' } = options
+  const replicationFactor = checkInteger(given, 'replicationFactor', 1)
+  if (replicationFactor > nodes) {
+    throw new CacheConfigError(
+      `replicationFactor must be at most ${nodes}, the number of nodes, not ${replicationFactor}`,
+    )
   }
-  const read = checkQuorum(readQuorum, 'readQuorum', copies)
-  const { writeQuorum = copies - read + 1 } = options
-  const write = checkQuorum(writeQuorum, 'writeQuorum', copies)
-  if (quorum === 'sloppy' || quorum === 'strict') return { copies, read, write, isStrict: quorum === 'strict' }
+  const read = checkQuorum(readQuorum, 'readQuorum', replicationFactor)
+  const { writeQuorum = replicationFactor - read + 1 } = options
+  const write = checkQuorum(writeQuorum, 'writeQuorum', replicationFactor)
+  if (quorum === 'sloppy' || quorum === 'strict')
+    return { replicationFactor, read, write, isStrict: quorum === 'strict' }
   throw new CacheConfigError(`quorum must be 'sloppy' or 'strict', not ${quoted(quorum)}`)
 }
 
@@ -66,10 +69,17 @@ export function resolveQuorums(nodes: number, options: QuorumOptions): Quorums {
  * @throws CacheConfigError if `consistency` is invalid
  */
 export function quorumsFor(quorums: Quorums, consistency: Consistency): Quorums {
-  const { copies } = quorums
+  const { replicationFactor } = quorums
   if (consistency === 'one') return { ...quorums, read: 1, write: 1 }
-  if (consistency === 'quorum') return { copies, read: majorityOf(copies), write: majorityOf(copies), isStrict: true }
-  if (consistency === 'all') return { copies, read: copies, write: copies, isStrict: true }
+  if (consistency === 'quorum')
+    return {
+      replicationFactor,
+      read: majorityOf(replicationFactor),
+      write: majorityOf(replicationFactor),
+      isStrict: true,
+    }
+  if (consistency === 'all')
+    return { replicationFactor, read: replicationFactor, write: replicationFactor, isStrict: true }
   throw new CacheConfigError(`consistency must be 'one', 'quorum' or 'all', not ${quoted(consistency)}`)
 }
 
@@ -77,8 +87,8 @@ export function quorumsFor(quorums: Quorums, consistency: Consistency): Quorums 
  * Whether read and write quorums always overlap, so that every read reaches a server with the latest acknowledged
  * write.
  */
-export function isStrictMajority({ copies, read, write, isStrict }: Quorums): boolean {
-  return isStrict && read + write > copies
+export function isStrictMajority({ replicationFactor, read, write, isStrict }: Quorums): boolean {
+  return isStrict && read + write > replicationFactor
 }
 
 export function majorityOf(count: number): number {

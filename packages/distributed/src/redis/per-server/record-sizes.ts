@@ -42,7 +42,7 @@ export class RecordSizes {
 
   /** Returns `undefined` if the server fails. */
   async #areLonger(keys: readonly string[], limit: string, deadline: number): Promise<boolean[] | undefined> {
-    if (this.canUseScript && this.server.layout.groupsOf(keys).length === 1) {
+    if (this.canUseScript && this.server.slotStrategy.groupsOf(keys).length === 1) {
       const command = ['EVAL', FIND_LONGER.text, String(keys.length), ...keys, limit]
       const [result] = (await this.#send([command], deadline)) ?? []
       if (result === undefined) return undefined

@@ -43,10 +43,10 @@ function fetchOne(
   shared: Map<string, Promise<CommandResult>> | undefined,
   deliver: Deliver,
 ): void {
-  const { key, headBytes, markerKeys, moreKeys, deadline } = fetch
+  const { key, headerBytes, markerKeys, moreKeys, deadline } = fetch
   const slot = key === undefined ? -1 : slots.of(key)
   const near = shared === undefined ? [] : markerKeys.filter((marker) => slots.of(marker) === slot)
-  if (key !== undefined && headBytes === 0 && near.length === markerKeys.length && moreKeys.length === 0) {
+  if (key !== undefined && headerBytes === 0 && near.length === markerKeys.length && moreKeys.length === 0) {
     return fetchTogether(server, format, [fetch], deliver)
   }
   const far = [...markerKeys.filter((marker) => !near.includes(marker)), ...moreKeys]
@@ -55,9 +55,9 @@ function fetchOne(
     shared?.set(marker, result)
     return result
   }
-  const nearKeys = key !== undefined && headBytes === 0 ? [...near, key] : near
+  const nearKeys = key !== undefined && headerBytes === 0 ? [...near, key] : near
   const results = [
-    headBytes > 0 ? requestHeader(server, fetch) : null,
+    headerBytes > 0 ? requestHeader(server, fetch) : null,
     nearKeys.length > 0 ? server.request(['MGET', ...nearKeys], { deadline, isSplittable: true }) : { reply: [] },
     Promise.all(far.map(readFar)),
   ] as const

@@ -9,9 +9,9 @@ function beginDelivery() {
   const { replicas, clock } = new ScriptedNodes(['a'])
   const server = replicas.all[0]!
   const steps: ((error: undefined) => void)[] = []
-  server.missedWrites.add({ id: 'scan', isUnfinished: true, send: () => new Promise((end) => steps.push(end)) })
+  server.retryQueue.add({ id: 'scan', isUnfinished: true, send: () => new Promise((end) => steps.push(end)) })
   vi.spyOn(server, 'prepareDelivery').mockReturnValue(undefined)
-  server.missedWrites.deliver()
+  server.retryQueue.deliver()
   return { replicas, clock, server, steps }
 }
 

@@ -46,7 +46,7 @@ export async function changeDocument(
   const { time, root } = server.deps
   const place = new KeySpace(root).placeOf(key)
   for (let conflicts = 0; conflicts < MAX_CONFLICTS; conflicts++) {
-    const { reply, error } = await server.bookkeeping.get(key)
+    const { reply, error } = await server.internalKeys.get(key)
     if (error !== undefined) return error
     const document = change(contentOf(reply))
     if (document === undefined) return undefined
@@ -58,7 +58,10 @@ export async function changeDocument(
     const version = makeVersion(Math.max(Math.floor(time.now()), timeOf(expected) + 1), 0, time.writer, edition)
     const envelope = Buffer.concat([encodeRecord(DELETION, version, place), Buffer.from(json)])
     const write = { action: Opcode.store, key, envelope, ttl: document.ttl, markers: NO_MARKERS, expected }
-    const applied = await server.layout.apply(server, [write], { deadline: server.probeDeadline, background: true })
+    const applied = await server.slotStrategy.apply(server, [write], {
+      deadline: server.probeDeadline,
+      background: true,
+    })
     if (applied.error !== undefined || applied.outcomes[0]!.kind === 'done') return applied.error
   }
   return server.catchingUp(`could not update ${key} because too many clients are changing it concurrently`)

@@ -74,7 +74,7 @@ function recordReads(cache: Cache): { readonly headers: string[]; readonly value
   for (const server of replicasOf(cache).all.slice(0, -1)) {
     const read = server.read.bind(server)
     server.read = (fetch) => {
-      if (fetch.key !== undefined) reads[fetch.headBytes > 0 ? 'headers' : 'values'].push(fetch.key)
+      if (fetch.key !== undefined) reads[fetch.headerBytes > 0 ? 'headers' : 'values'].push(fetch.key)
       read(fetch)
     }
   }
