@@ -72,6 +72,13 @@ export class Testbed {
     return new Promise((resolve) => void this.time.schedule(resolve, ms))
   }
 
+  /** Returns how many ms of virtual time pass until the call resolves. */
+  async durationOf(call: Promise<unknown>): Promise<number> {
+    const start = this.time.now
+    await call
+    return this.time.now - start
+  }
+
   /** Stops the only real timers, which belong to near caches. */
   close(): void {
     for (const { near } of this.#clients) near?.close()

@@ -17,11 +17,6 @@ export interface Deployment {
 export const ONE_SERVER: Deployment = { name: 'one server', servers: 1 }
 export const TWO_REPLICAS: Deployment = { name: 'two replicas', servers: 2 }
 export const REDIS_CLUSTER: Deployment = { name: 'a Redis Cluster', servers: 1, isSlotted: true }
-export const MAJORITY: Deployment = {
-  name: 'a majority of three replicas',
-  servers: 3,
-  settings: { replicationFactor: 3, readQuorum: 2, quorum: 'strict' },
-}
 
 export interface Scenario {
   readonly testbed: Testbed
@@ -99,16 +94,4 @@ export function beginLoad(
     const call: Promise<unknown> = cache.getOrSet(key, load, options)
     call.then(() => onError(new Error(`the loader of ${key} didn't run`)), onError)
   })
-}
-
-/** Returns how many writes the cache's retry queues hold. */
-export function queuedWrites(cache: ClusterCache): number {
-  return cache.getStats().nodes.reduce((sum, { hints }) => sum + hints, 0)
-}
-
-/** Returns how long the call takes, in ms of virtual time. */
-export async function durationOf({ time }: Testbed, call: Promise<unknown>): Promise<number> {
-  const start = time.now
-  await call
-  return time.now - start
 }

@@ -5,7 +5,14 @@ import { contentOf } from '../../../packages/distributed/src/redis/per-server/do
 import { Placement } from '../../../packages/distributed/src/redis/replicas/placement.js'
 import { storeBystanders } from './bystanders.js'
 import { type RecordedEvents, recordEvents } from './events.js'
-import { inVirtualTime, type Settings, type SimulatedClient, type SimulatedNode, type Testbed } from './virtual-time.js'
+import {
+  inVirtualTime,
+  MAJORITY_QUORUMS,
+  type Settings,
+  type SimulatedClient,
+  type SimulatedNode,
+  type Testbed,
+} from './virtual-time.js'
 
 export type SimulatedCache = SimulatedClient['cache']
 
@@ -13,7 +20,7 @@ export interface Layout extends Settings {
   readonly servers: number
 }
 
-export const MAJORITY: Layout = { servers: 3, replicationFactor: 3, readQuorum: 2, quorum: 'strict' }
+export const MAJORITY: Layout = { servers: 3, ...MAJORITY_QUORUMS }
 
 /** Patterns for the helpers in `commands.ts`. The first two match the entry named `key`. */
 export const KEY_READS = /^(MGET|GET|GETRANGE)\b.* mtaio:key( |$)/
@@ -38,8 +45,6 @@ export interface Standalone {
   openOnly(node: SimulatedNode): SimulatedCache
   /** Reads an absent key twice a second for `ms`, because an idle client doesn't poll the notes. */
   keepBusy(cache: SimulatedCache, ms: number): Promise<void>
-  /** Returns how many ms of virtual time pass until the call resolves. */
-  durationOf(call: Promise<unknown>): Promise<number>
 }
 
 export function onStandalone({ servers, ...given }: Layout, test: (setup: Standalone) => Promise<void>): Promise<void> {
@@ -72,11 +77,6 @@ export function onStandalone({ servers, ...given }: Layout, test: (setup: Standa
           await testbed.sleep(500)
         }
       },
-      async durationOf(call) {
-        const began = testbed.time.now
-        await call
-        return testbed.time.now - began
-      },
     })
   })
 }
@@ -99,11 +99,6 @@ export function recordOn({ engine }: SimulatedNode, name = 'key'): string {
 export function notesOn({ engine }: SimulatedNode): MissedWriteNote[] {
   const notes = noteKeysOf('mtaio').flatMap((key) => notesIn(contentOf(engine.peek(key))))
   return notes.filter(({ servers }) => servers.length > 0)
-}
-
-/** Returns how many writes the client has queued for a server. */
-export function queuedFor(cache: SimulatedCache, { id }: SimulatedNode): number {
-  return cache.getStats().nodes.find(({ node }) => node === id)!.hints
 }
 
 /** Returns the entries `entry 0`, `entry 1`, and so on, which spread over all servers. */

@@ -187,16 +187,16 @@ it('a commit retries its lock after a dropped connection, and releases it everyw
   }))
 
 it("a commit waits for another client's lock, but reports a changed key immediately", () =>
-  onStandalone(MAJORITY, async ({ testbed, cache, first, open, durationOf }) => {
+  onStandalone(MAJORITY, async ({ testbed, cache, first, open }) => {
     const other = open()
     const txn = other.transaction()
     await txn.set('key', `${await txn.get('key')}, changed`)
     delayCommands(first, KEY_WRITES, 100, { times: 1 })
     const holding = cache.transaction((each) => each.set('key', 'new'))
     await testbed.sleep(30)
-    expect(await durationOf(other.transaction((each) => each.set('{key}other', 'value')))).toBeGreaterThan(70)
+    expect(await testbed.durationOf(other.transaction((each) => each.set('{key}other', 'value')))).toBeGreaterThan(70)
     await holding
-    expect(await durationOf(expect(txn.commit()).rejects.toMatchObject({ code: 'CONFLICT' }))).toBeLessThan(100)
+    expect(await testbed.durationOf(expect(txn.commit()).rejects.toMatchObject({ code: 'CONFLICT' }))).toBeLessThan(100)
   }))
 
 it('a counter continues while its first replica, restored from a snapshot, still awaits its resync', () =>

@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest'
 import { delayCommands, loseReplies, recordCommands, rejectCommands } from '#kit/simulated/commands.js'
 import { recordEvents } from '#kit/simulated/events.js'
 import { PubSubServer } from '#kit/simulated/pub-sub.js'
-import { durationOf, inScenario, ONE_SERVER, type Scenario, TWO_REPLICAS } from '#kit/simulated/scenario.js'
+import { inScenario, ONE_SERVER, type Scenario, TWO_REPLICAS } from '#kit/simulated/scenario.js'
 import { inVirtualTime } from '#kit/simulated/virtual-time.js'
 
 const NEAR = { nearCache: { ttl: '1h' } }
@@ -94,7 +94,7 @@ describe('without tracking, a writer', () => {
     (timeout, limit) =>
       withoutTracking(async ({ testbed, node, server, cache }) => {
         delayCommands(node, /^(GET .*listeners|PUBLISH)/, 300)
-        expect(await durationOf(testbed, cache.with({ timeout }).set('key', 'new'))).toBeLessThan(limit)
+        expect(await testbed.durationOf(cache.with({ timeout }).set('key', 'new'))).toBeLessThan(limit)
         await testbed.sleep(500)
         expect(server.published).toEqual(['mtaio:key'])
       }),
@@ -121,7 +121,7 @@ describe('without tracking, a writer', () => {
       expect(node.pushConnections.size).toBe(0)
       await testbed.sleep(10_000)
       const checks = recordCommands(node, /listeners/)
-      expect(await durationOf(testbed, cache.set('key', 0))).toBeLessThan(20)
+      expect(await testbed.durationOf(cache.set('key', 0))).toBeLessThan(20)
       for (let i = 0; i < 8; i++) await testbed.sleep(100).then(() => cache.set('key', i))
       expect(checks).toHaveLength(2)
       expect(server.published).toEqual([])
@@ -136,11 +136,11 @@ describe('without tracking, a near cache', () => {
       const firstHit = async (near: NearCache): Promise<void> => {
         while (!(await isInMemory(near, 'key'))) await testbed.sleep(50)
       }
-      const wait = await durationOf(testbed, firstHit(newClient(NEAR)))
+      const wait = await testbed.durationOf(firstHit(newClient(NEAR)))
       expect(wait).toBeGreaterThan(1000)
       expect(wait).toBeLessThan(1300)
       await testbed.sleep(1000)
-      expect(await durationOf(testbed, firstHit(newClient(NEAR)))).toBeLessThan(300)
+      expect(await testbed.durationOf(firstHit(newClient(NEAR)))).toBeLessThan(300)
     }))
 
   it('keeps its entries with about two commands per second', () =>

@@ -33,11 +33,11 @@ describe('the writer', () => {
     }))
 
   it('adds a second server to its note immediately, and still renews it once per second', () =>
-    onStandalone({ servers: 3, replicationFactor: 3 }, async ({ testbed, cache, first, second, third, durationOf }) => {
+    onStandalone({ servers: 3, replicationFactor: 3 }, async ({ testbed, cache, first, second, third }) => {
       first.goDown()
       await cache.set('key', 'new')
       second.goDown()
-      expect(await durationOf(cache.set('key', 'newer'))).toBeLessThan(50)
+      expect(await testbed.durationOf(cache.set('key', 'newer'))).toBeLessThan(50)
       expect(notesOn(third)).toMatchObject([{ servers: [first.id, second.id] }])
       const writes = recordCommands(third, NOTE_WRITES)
       await testbed.sleep(3500)
@@ -74,18 +74,18 @@ describe('the writer', () => {
     }))
 
   it('retries its note after a temporary error', () =>
-    onStandalone({ servers: 2 }, async ({ cache, first, second, durationOf }) => {
+    onStandalone({ servers: 2 }, async ({ testbed, cache, first, second }) => {
       first.goDown()
       rejectCommands(second, NOTE_WRITES, 'ERR try later', { times: 2 })
-      expect(await durationOf(cache.set('key', 'new'))).toBeLessThan(200)
+      expect(await testbed.durationOf(cache.set('key', 'new'))).toBeLessThan(200)
       expect(notesOn(second)).toHaveLength(1)
     }))
 
   it("completes a write if it isn't permitted to store notes", () =>
-    onStandalone({ servers: 2 }, async ({ cache, first, second, durationOf }) => {
+    onStandalone({ servers: 2 }, async ({ testbed, cache, first, second }) => {
       first.goDown()
       rejectCommands(second, NOTE_WRITES, 'NOPERM no permission')
-      expect(await durationOf(cache.set('key', 'new'))).toBeLessThan(50)
+      expect(await testbed.durationOf(cache.set('key', 'new'))).toBeLessThan(50)
     }))
 
   it.each([
@@ -108,13 +108,13 @@ describe('the writer', () => {
     (quorum, status) =>
       onStandalone(
         { ...MAJORITY, quorum, operationTimeout: '200ms' },
-        async ({ testbed, cache, first, second, third, durationOf }) => {
+        async ({ testbed, cache, first, second, third }) => {
           first.goDown()
           await cache.set('key', 'new')
           for (const node of [second, third]) rejectCommands(node, NOTE_WRITES, 'ERR try later')
           await testbed.sleep(2500)
           const writing = Promise.allSettled([cache.set('key', 'newer')])
-          expect(await durationOf(writing)).toBeCloseTo(200, -1)
+          expect(await testbed.durationOf(writing)).toBeCloseTo(200, -1)
           expect(await writing).toMatchObject([{ status }])
         },
       ),
@@ -159,13 +159,13 @@ describe('the writer', () => {
     }))
 
   it("closes without waiting for a hanging server that another client can't reach either", () =>
-    onStandalone({ servers: 2 }, async ({ testbed, cache, first, open, durationOf }) => {
+    onStandalone({ servers: 2 }, async ({ testbed, cache, first, open }) => {
       testbed.network.isolate(first.id)
       await cache.delete('key')
       const other = open()
       await other.delete('absent')
       await testbed.sleep(2000)
-      expect(await durationOf(other.close())).toBeLessThan(50)
+      expect(await testbed.durationOf(other.close())).toBeLessThan(50)
     }))
 })
 
@@ -206,10 +206,10 @@ describe('a reader', () => {
   )
 
   it("doesn't wait for a poll while the previous one is recent", () =>
-    onStandalone({ servers: 2 }, async ({ testbed, cache, second, durationOf }) => {
+    onStandalone({ servers: 2 }, async ({ testbed, cache, second }) => {
       await testbed.sleep(1100)
       const polls = delayCommands(second, NOTE_POLLS, 300)
-      expect(await durationOf(cache.get('key'))).toBeLessThan(10)
+      expect(await testbed.durationOf(cache.get('key'))).toBeLessThan(10)
       expect(polls.count).toBe(1)
     }))
 
@@ -217,21 +217,21 @@ describe('a reader', () => {
     ['2s', 400],
     ['200ms', 100],
   ] as const)('with a timeout of %s, waits %i ms for the notes of a hanging server', (timeout, wait) =>
-    onStandalone({ servers: 2 }, async ({ testbed, cache, second, durationOf }) => {
+    onStandalone({ servers: 2 }, async ({ testbed, cache, second }) => {
       await testbed.sleep(2000)
       second.process.stop()
-      expect(await durationOf(cache.with({ timeout }).get('key'))).toBeCloseTo(wait, -1)
+      expect(await testbed.durationOf(cache.with({ timeout }).get('key'))).toBeCloseTo(wait, -1)
     }),
   )
 
   it('waits only 50 ms for the notes of a server that another client keeps failing to reach', () =>
-    onStandalone({ servers: 2 }, async ({ testbed, cache, second, open, durationOf }) => {
+    onStandalone({ servers: 2 }, async ({ testbed, cache, second, open }) => {
       const reader = open()
       await reader.get('key')
       testbed.network.isolate(second.id)
       await cache.set('other', 'value')
       await testbed.sleep(2500)
-      expect(await durationOf(reader.get('key'))).toBeCloseTo(50, -1)
+      expect(await testbed.durationOf(reader.get('key'))).toBeCloseTo(50, -1)
     }))
 
   it("avoids a server while a running writer's note names it, without scanning it", () =>

@@ -44,10 +44,10 @@ it('a read fetches known tags with the record, and unknown ones in a second roun
   }))
 
 it('a read asks the second replica after 50 ms if the first one hangs', () =>
-  onStandalone({ servers: 2 }, async ({ cache, first, durationOf }) => {
+  onStandalone({ servers: 2 }, async ({ testbed, cache, first }) => {
     first.process.stop()
     const reading = cache.get('key')
-    expect(await durationOf(reading)).toBeLessThan(60)
+    expect(await testbed.durationOf(reading)).toBeLessThan(60)
     expect(await reading).toBe('old')
   }))
 
@@ -59,11 +59,11 @@ it('a read waits for a slow replica if the other one lacks the key', () =>
   }))
 
 it("a miss stops waiting for a hanging replica once it's marked as down", () =>
-  onStandalone({ servers: 2 }, async ({ testbed, cache, events, second, keepBusy, durationOf }) => {
+  onStandalone({ servers: 2 }, async ({ testbed, cache, events, second, keepBusy }) => {
     failOnlyAtDeadlines(testbed)
     second.process.stop()
     void keepBusy(cache, 1000)
-    expect(await durationOf(cache.get('{key}absent'))).toBeLessThan(600)
+    expect(await testbed.durationOf(cache.get('{key}absent'))).toBeLessThan(600)
     expect(events.nodes).toEqual([`${second.id} down`])
   }))
 
@@ -88,20 +88,20 @@ it("a sloppy quorum returns one replica's value without retrying the replica tha
   }))
 
 it('a read retries a dropped connection instead of waiting for a replica that hangs', () =>
-  onStandalone({ servers: 2 }, async ({ testbed, cache, first, second, keepBusy, durationOf }) => {
+  onStandalone({ servers: 2 }, async ({ testbed, cache, first, second, keepBusy }) => {
     failOnlyAtDeadlines(testbed)
     first.process.stop()
     await keepBusy(cache, 1000)
     loseReplies(second, KEY_READS, { by: 'hang-up', times: 1 })
     const reading = cache.get('key')
-    expect(await durationOf(reading)).toBeLessThan(200)
+    expect(await testbed.durationOf(reading)).toBeLessThan(200)
     expect(await reading).toBe('old')
   }))
 
 it.each(['fails', 'hangs'])(
   "a read moves to the other replica if the first one %s before it returns the tag's marker",
   (how) =>
-    onStandalone({ servers: 2 }, async ({ testbed, first, open, keepBusy, durationOf }) => {
+    onStandalone({ servers: 2 }, async ({ testbed, first, open, keepBusy }) => {
       failOnlyAtDeadlines(testbed)
       const other = open()
       await other.get('traffic')
@@ -112,7 +112,7 @@ it.each(['fails', 'hangs'])(
       })
       const reading = other.get('key')
       void keepBusy(other, 1000)
-      expect(await durationOf(reading)).toBeLessThan(600)
+      expect(await testbed.durationOf(reading)).toBeLessThan(600)
       expect(await reading).toBe('old')
     }),
 )

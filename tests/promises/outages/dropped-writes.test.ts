@@ -6,11 +6,11 @@
 import type { Cache } from '@mtaio/core'
 import { describe, expect, it } from 'vitest'
 import { delayCommands, interceptCommands, recordCommands, rejectCommands } from '#kit/simulated/commands.js'
+import { queuedWrites } from '#kit/simulated/queued-writes.js'
 import {
   beginLoad,
   inScenario,
   ONE_SERVER,
-  queuedWrites,
   REDIS_CLUSTER,
   type Scenario,
   TWO_REPLICAS,

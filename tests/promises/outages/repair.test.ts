@@ -9,10 +9,10 @@ import { repair } from '../../../packages/distributed/src/redis/replicas/repair/
 const ENTRIES = 21
 
 it.each([1, 2])('compares each entry once and changes nothing on %i healthy servers', (servers) =>
-  onStandalone({ servers }, async ({ client, first, durationOf }) => {
+  onStandalone({ servers }, async ({ testbed, client, first }) => {
     const reads = recordCommands(first, KEY_READS)
     const repairing = repair(client.set)
-    expect(await durationOf(repairing)).toBeLessThan(200)
+    expect(await testbed.durationOf(repairing)).toBeLessThan(200)
     expect([await repairing, reads.length]).toEqual([{ compared: ENTRIES, copied: 0, removed: 0 }, 1])
   }),
 )
@@ -27,14 +27,14 @@ it('has restored evicted entries and deleted stale ones by the time it resolves'
   }))
 
 it('waits for the repair of missed writes, and until other clients trust the server again', () =>
-  onStandalone({ servers: 2 }, async ({ testbed, cache, first, second, open, keepBusy, durationOf }) => {
+  onStandalone({ servers: 2 }, async ({ testbed, cache, first, second, open, keepBusy }) => {
     first.goDown()
     await cache.delete('key')
     await cache.close()
     const reader = open()
     await keepBusy(reader, 1000)
     first.comeBack()
-    expect(await durationOf(repair(testbed.client('new').set))).toBeGreaterThan(2000)
+    expect(await testbed.durationOf(repair(testbed.client('new').set))).toBeGreaterThan(2000)
     second.goDown()
     expect([await reader.get('key'), await countBystanders(reader)]).toEqual([undefined, ALL_BYSTANDERS])
   }))
@@ -79,12 +79,12 @@ it.each<[string, RegExp, string]>([
 )
 
 it.each(['this client', 'another client'])("rejects after ten seconds if %s can't deliver a delete", (who) =>
-  onStandalone({ servers: 2 }, async ({ testbed, client, cache, first, durationOf }) => {
+  onStandalone({ servers: 2 }, async ({ testbed, client, cache, first }) => {
     rejectCommands(first, KEY_WRITES, 'ERR try later')
     await cache.delete('key')
     const { set } = who === 'this client' ? client : testbed.client('new')
     const rejection = expect(repair(set)).rejects.toThrow(`${first.id} lacks changes that a running process`)
-    expect(await durationOf(rejection)).toBeCloseTo(10_200, -3)
+    expect(await testbed.durationOf(rejection)).toBeCloseTo(10_200, -3)
   }),
 )
 
@@ -96,10 +96,10 @@ it('rejects if a resync makes no progress', () =>
   }))
 
 it('waits longer than ten seconds for a resync that makes progress', () =>
-  onStandalone({ servers: 3, operationTimeout: 60 }, async ({ client, first, second, third, durationOf }) => {
+  onStandalone({ servers: 3, operationTimeout: 60 }, async ({ testbed, client, first, second, third }) => {
     first.restartEmpty()
     for (const node of [second, third]) delayCommands(node, /^SCAN/, 6000, { times: 1 })
-    expect(await durationOf(repair(client.set))).toBeGreaterThan(12_000)
+    expect(await testbed.durationOf(repair(client.set))).toBeGreaterThan(12_000)
     expect(recordOn(first)).toBe('old')
   }))
 
@@ -107,7 +107,7 @@ it.each<[string, RegExp]>([
   ['waiting', /^PING/],
   ['scanning', /^SCAN/],
 ])("stops with the signal's reason if it aborts while %s", (phase, commands) =>
-  onStandalone({ servers: 2 }, async ({ testbed, cache, first, second, durationOf }) => {
+  onStandalone({ servers: 2 }, async ({ testbed, cache, first, second }) => {
     if (phase === 'waiting') {
       testbed.network.cut('main', first.id, 'both')
       await cache.delete('absent')
@@ -119,7 +119,7 @@ it.each<[string, RegExp]>([
     })
     const reads = recordCommands(second, KEY_READS)
     const repairing = repair(testbed.client('new').set, controller.signal)
-    expect(await durationOf(expect(repairing).rejects.toBe('stopped'))).toBeLessThan(500)
+    expect(await testbed.durationOf(expect(repairing).rejects.toBe('stopped'))).toBeLessThan(500)
     expect(reads).toEqual([])
   }),
 )

@@ -3,7 +3,7 @@
 import type { Cache } from '@mtaio/core'
 import { describe, expect, it, vi } from 'vitest'
 import { loseReplies, recordCommands, rejectCommands } from '#kit/simulated/commands.js'
-import { durationOf, inScenario, ONE_SERVER, REDIS_CLUSTER, TWO_REPLICAS } from '#kit/simulated/scenario.js'
+import { inScenario, ONE_SERVER, REDIS_CLUSTER, TWO_REPLICAS } from '#kit/simulated/scenario.js'
 import type { SimulatedNode, Testbed } from '#kit/simulated/virtual-time.js'
 
 const LOADING = 'LOADING Redis is loading the dataset in memory'
@@ -40,20 +40,15 @@ it('calls wait for a server during the first timeout of its outage, and fail qui
   inScenario(ONE_SERVER, async ({ testbed, node, cache }) => {
     await testbed.sleep(10_000)
     node.goDown()
-    expect(await durationOf(testbed, expect(cache.get('key')).rejects.toThrow())).toBeGreaterThan(1500)
+    expect(await testbed.durationOf(expect(cache.get('key')).rejects.toThrow())).toBeGreaterThan(1500)
     await testbed.sleep(1000)
-    expect(await durationOf(testbed, expect(cache.get('key')).rejects.toThrow())).toBeLessThan(200)
+    expect(await testbed.durationOf(expect(cache.get('key')).rejects.toThrow())).toBeLessThan(200)
   }))
 
 it('getOrSet runs its loader without waiting for a server that is down', () =>
   inScenario(ONE_SERVER, async ({ testbed, node, cache }) => {
     node.goDown()
-    expect(
-      await durationOf(
-        testbed,
-        cache.getOrSet('key', () => 'loaded'),
-      ),
-    ).toBeLessThan(200)
+    expect(await testbed.durationOf(cache.getOrSet('key', () => 'loaded'))).toBeLessThan(200)
   }))
 
 describe.each([ONE_SERVER, REDIS_CLUSTER])('when $name hangs', (deployment) => {
@@ -181,7 +176,7 @@ it.each<[string, (cache: Cache) => Promise<unknown>]>([
 ])("%s doesn't wait for its timeout if one of two replicas hangs", (_, call) =>
   inScenario(TWO_REPLICAS, async ({ testbed, cache, replicasOf }) => {
     await hang(testbed, replicasOf('key')[0])
-    expect(await durationOf(testbed, call(cache.with({ timeout: '1m' })))).toBeLessThan(1500)
+    expect(await testbed.durationOf(call(cache.with({ timeout: '1m' })))).toBeLessThan(1500)
   }),
 )
 

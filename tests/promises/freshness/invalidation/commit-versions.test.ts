@@ -5,7 +5,8 @@
 
 import type { Cache } from '@mtaio/core'
 import { expect, it } from 'vitest'
-import { beginLoad, inScenario, MAJORITY, ONE_SERVER } from '#kit/simulated/scenario.js'
+import { beginLoad, inScenario, ONE_SERVER } from '#kit/simulated/scenario.js'
+import { MAJORITY_QUORUMS } from '#kit/simulated/virtual-time.js'
 
 const addOne = (cache: Cache, tags: string[] = []): Promise<void> =>
   cache.transaction(async (txn) => txn.set('key', (await txn.get('key')) + 1, { tags }), { retries: 5 })
@@ -28,16 +29,19 @@ it.each<[string, (cache: Cache) => Promise<unknown>]>([
 )
 
 it.each([0, 1, 2])('a commit can add a tag whose earlier invalidation missed server %i of three', (index) =>
-  inScenario(MAJORITY, async ({ testbed, cache, other, disconnect }) => {
-    await cache.set('key', 1)
-    await cache.set('earlier', 1, { tags: ['new'] })
-    // This moves the invalidation's timestamp into the future.
-    await cache.namespace('unrelated').clear()
-    disconnect([testbed.nodes[index]])
-    await cache.deleteByTag('new')
-    await addOne(other, ['new'])
-    expect([await other.get('key'), await other.get('earlier')]).toEqual([2, undefined])
-  }),
+  inScenario(
+    { name: 'a majority', servers: 3, settings: MAJORITY_QUORUMS },
+    async ({ testbed, cache, other, disconnect }) => {
+      await cache.set('key', 1)
+      await cache.set('earlier', 1, { tags: ['new'] })
+      // This moves the invalidation's timestamp into the future.
+      await cache.namespace('unrelated').clear()
+      disconnect([testbed.nodes[index]])
+      await cache.deleteByTag('new')
+      await addOne(other, ['new'])
+      expect([await other.get('key'), await other.get('earlier')]).toEqual([2, undefined])
+    },
+  ),
 )
 
 it.each([1, 16, 32])('a refresh that overlaps %i commits keeps their result', (commits) =>

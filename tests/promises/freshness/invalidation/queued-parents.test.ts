@@ -5,7 +5,8 @@ import { withCache } from '@mtaio/decorators'
 import { explain } from '@mtaio/distributed'
 import { describe, expect, it } from 'vitest'
 import { rejectCommands } from '#kit/simulated/commands.js'
-import { inScenario, ONE_SERVER, queuedWrites, TWO_REPLICAS } from '#kit/simulated/scenario.js'
+import { queuedWrites } from '#kit/simulated/queued-writes.js'
+import { inScenario, ONE_SERVER, TWO_REPLICAS } from '#kit/simulated/scenario.js'
 
 const settings = { inheritTags: true }
 
