@@ -25,11 +25,12 @@ describe('after a memoized getUser(7)', () => {
     },
   )
 
-  it('del suggests it although another key was deleted, and get still does afterward', async () => {
+  it('del suggests it although another key was deleted, and get and keys still do afterward', async () => {
     const { cache, env } = await withUser()
     await cache.set('other', 1)
     expect(await mtaio.run(['del', 'other', 'user:7'], env)).toMatchObject({ code: 0, errors: SUGGESTION })
     expect(await mtaio.run(['get', 'user:7'], env)).toMatchObject({ code: 2, errors: SUGGESTION })
+    expect(await mtaio.run(['keys', 'user:7'], env)).toMatchObject({ code: 2, errors: SUGGESTION })
   })
 
   it.each(['get', 'del'])('%s suggests both the key and the namespace if both are wrong', async (command) => {

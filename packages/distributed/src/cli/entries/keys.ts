@@ -93,10 +93,11 @@ async function list(store: OpenStore, connection: Connection, selection: Selecti
   if (hasNested) warn(`use --recursive to include nested namespaces: ${listOf([...nested].sort())}`)
   if (count > 0) return
   process.exitCode = EXIT.negative
-  if (hidden > 0) return warn(`no live entry matches; --all lists ${formatCount(hidden, 'key')} in other states`)
+  const summary =
+    hidden > 0 ? `no live entry matches; --all lists ${formatCount(hidden, 'key')} in other states` : 'no entry matches'
   const memoizedHint = await memoizedKeyHint(store, connection.names, pattern)
-  const hint = memoizedHint ?? (hasNested ? undefined : await namespaceHint(store, connection))
-  warn(hint === undefined ? 'no entry matches' : `no entry matches; ${hint}`)
+  const hint = memoizedHint ?? (hasNested || hidden > 0 ? undefined : await namespaceHint(store, connection))
+  warn(hint === undefined ? summary : `${summary}; ${hint}`)
 }
 
 const JSON_ARRAY: Format = {

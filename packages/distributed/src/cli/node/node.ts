@@ -1,5 +1,6 @@
 /** `mtaio node`: runs the embedded cache server as its own process. */
 import { setTimeout as pause } from 'node:timers/promises'
+import { CacheConfigError, type CacheError } from '@mtaio/exceptions'
 import { CacheNode } from '../../embedded/index.js'
 import { POLICY_NAMES } from '../policy-names.js'
 import { type Command, onStop, parseOptions, print, printJson } from '../terminal.js'
@@ -41,7 +42,11 @@ async function runNode(args: string[]): Promise<void> {
   })
   const isMember = process.env[CLUSTER_MEMBER] !== undefined
   if (isMember) process.once('disconnect', () => process.kill(process.pid, 'SIGTERM'))
-  await running.start()
+  await running.start().catch((cause: CacheError) => {
+    if (cause.code !== 'PORT_IN_USE') throw cause
+    const { address, port } = cause.cause as { address: string; port: number }
+    throw new CacheConfigError(`port ${port} on ${address} is in use, so choose another with --port`, { cause })
+  })
   const { address } = running
   if (values.json) printJson({ address })
   else print(`mtaio node listening on ${address}`)

@@ -33,7 +33,7 @@ const SETTINGS = {
 
 const USE_REDIS = 'run Valkey or Redis, which has'
 const USE_TOP = 'check a node with mtaio top --once, and get its statistics with --json'
-const USE_DASHBOARD = 'run mtaio dashboard --nodes HOST:PORT alongside the server'
+const USE_DASHBOARD = 'run mtaio dashboard --url HOST:PORT alongside the server'
 const USE_SNAPSHOTS = `a node starts empty; for entries that survive a restart, ${USE_REDIS} snapshots`
 
 /** Maps each removed option to its config file property and the alternative to suggest. */
