@@ -43,5 +43,6 @@ process.once('SIGTERM', async () => {
   // This event fires once the remaining handlers have finished.
   process.once('beforeExit', () => cache.close())
   // Connecting to an unreachable cache server can delay `beforeExit` for minutes, so limit the wait.
-  setTimeout(() => cache.close(), 5000).unref()
+  // Handlers that outlast this timer can't invalidate (`CLOSED`), so set it just below the platform's kill deadline.
+  setTimeout(() => cache.close(), 8000).unref()
 })

@@ -134,5 +134,6 @@ process.once('SIGTERM', async () => {
   await app.get<Follower>('FOLLOWER').close()
   await closeDatabase(app.get<Database>('DATABASE'))
   // Connecting to an unreachable cache server can delay `beforeExit` for minutes, so limit the wait.
-  setTimeout(() => cache.close(), 5000).unref()
+  // Handlers that outlast this timer can't invalidate (`CLOSED`), so set it just below the platform's kill deadline.
+  setTimeout(() => cache.close(), 8000).unref()
 })

@@ -33,7 +33,7 @@ it.runIf(KINDS.includes('Redis')).each([
 
 describe.each(KINDS)('graceful shutdown with %s', (kind) => {
   /** Starts a server that has one keep-alive client. The recipe's deadline only passes when the test says so. */
-  async function start() {
+  async function start({ hasAbandonedHandler = false } = {}) {
     const [cache] = await caches.open(kind)
     // Servers behind a load balancer keep idle connections open for a long time.
     const server = createServer({ keepAliveTimeout: 600_000 }).listen(0, '127.0.0.1')
@@ -43,8 +43,8 @@ describe.each(KINDS)('graceful shutdown with %s', (kind) => {
     const agent = new Agent({ keepAlive: true, maxSockets: 1 })
     const process = new EventEmitter()
     const setTimeout = vi.fn((_callback: () => void) => ({ unref() {} }))
-    // Nothing else is running once the pool has ended. shutdown.deep.test.ts covers a real process and pool.
-    const pool = { end: async () => process.emit('beforeExit') }
+    // Only a running handler delays `beforeExit` here. shutdown.deep.test.ts covers a real process and pool.
+    const pool = { end: vi.fn(async () => hasAbandonedHandler || process.emit('beforeExit')) }
     await evaluate(blockWith('frameworks.md', 'SIGTERM'), { process, server, cache, pool, setTimeout })
     const request = async (): Promise<string> => {
       const [response] = await once(get({ host: '127.0.0.1', port, agent }), 'response')
@@ -55,6 +55,7 @@ describe.each(KINDS)('graceful shutdown with %s', (kind) => {
     return {
       cache,
       server,
+      pool,
       request,
       inFlight: { body, response },
       terminate: () => process.emit('SIGTERM'),
@@ -70,6 +71,18 @@ describe.each(KINDS)('graceful shutdown with %s', (kind) => {
     inFlight.response.end(await cache.get('key'))
     expect(await inFlight.body).toBe('value')
     await expectClosed()
+  })
+
+  it('lets a handler whose client has left invalidate until the final timer, as documented', async () => {
+    const { cache, pool, inFlight, terminate, passDeadline } = await start({ hasAbandonedHandler: true })
+    await cache.set('key', 'value')
+    inFlight.response.destroy()
+    await expect(inFlight.body).rejects.toThrow()
+    terminate()
+    await vi.waitFor(() => expect(pool.end).toHaveResolved(), 15_000)
+    expect(await cache.delete('key')).toBe(true)
+    await passDeadline()
+    await expect(cache.delete('key')).rejects.toMatchObject({ code: 'CLOSED' })
   })
 
   it('closes a keep-alive connection that becomes idle after the signal', async () => {
