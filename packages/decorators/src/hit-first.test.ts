@@ -3,6 +3,7 @@ import { aroundTransaction, TTLCache, verifyHits } from '@mtaio/core'
 import { ManualClock } from '@mtaio/core/testing'
 import fc from 'fast-check'
 import { describe, expect, it, vi } from 'vitest'
+import { cases } from '#kit/random-cases.js'
 import { cachedMethod, withCache } from './index.js'
 
 /** Disables both fast paths: `withCache` sees an overridden `getOrSet`, which gets options that aren't an object literal. */
@@ -146,7 +147,10 @@ interface Step {
   variant: number
 }
 
-it.each([1, 2, 3, 4, 5, 6, 7, 8, 9, 10])(
+/** The first three, which the quick tests run, include one with `refreshAhead` and one with single arguments. */
+const SEEDS = [1, 7, 9, 2, 3, 4, 5, 6, 8, 10]
+
+it.each(SEEDS.slice(0, Math.max(3, cases(SEEDS.length))))(
   'the hit fast path matches the general path over 500 random operations (seed %i)',
   async (seed) => {
     const number = (max: number) => fc.noBias(fc.nat(max))

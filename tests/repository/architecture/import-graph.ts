@@ -43,7 +43,8 @@ function shippedFolders(root: string): string[] {
 
 /** Parses one file. `resolve` converts a specifier to a path in the graph, if it refers to one. */
 export function parseSource(path: string, text: string, resolve: (specifier: string) => string): SourceFile {
-  const source = ts.createSourceFile(path, text, ts.ScriptTarget.ES2022, true)
+  const options = { languageVersion: ts.ScriptTarget.ES2022, jsDocParsingMode: ts.JSDocParsingMode.ParseNone }
+  const source = ts.createSourceFile(path, text, options, true)
   const imports = new Set<string>()
   const used = new Set<string>()
   const declared = new Set<string>()
