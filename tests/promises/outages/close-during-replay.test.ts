@@ -1,9 +1,11 @@
+import { CacheConnectionError } from '@mtaio/exceptions'
 import { describe, expect, it } from 'vitest'
 import { ALL_BYSTANDERS, countBystanders, storeBystanders } from '#kit/simulated/bystanders.js'
 import { type CommandPattern, delayCommands, interceptCommands, recordCommands } from '#kit/simulated/commands.js'
 import { carries } from '#kit/simulated/sends.js'
 import { inVirtualTime, type SimulatedClient, type Testbed } from '#kit/simulated/virtual-time.js'
 import { FIND_LONGER } from '../../../packages/distributed/src/redis/format/size-script.js'
+import { repair } from '../../../packages/distributed/src/redis/replicas/repair/repair.js'
 
 const SESSION = 'logged in'
 
@@ -61,6 +63,15 @@ async function timeToClose({ time }: Testbed, { cache }: SimulatedClient): Promi
   return time.now - startedAt
 }
 
+/** Collects the codes of the error events that tell the operator to run `repair()`. */
+function recordRepairAdvice({ cache }: SimulatedClient): unknown[] {
+  const codes: unknown[] = []
+  cache.on('error', (error) => {
+    if (error instanceof CacheConnectionError && error.message.includes('run repair()')) codes.push(error.code)
+  })
+  return codes
+}
+
 describe('close() after a server has missed sessions', () => {
   it.each([
     ['before the client notices that the server is back', 20, async () => undefined],
@@ -69,8 +80,10 @@ describe('close() after a server has missed sessions', () => {
     inVirtualTime({ servers: 2 }, async (testbed) => {
       const { writer, keys, healthy } = await missSessions(testbed, count)
       await wait(testbed)
+      const advice = recordRepairAdvice(writer)
 
       expect(await timeToClose(testbed, writer)).toBeLessThan(500)
+      expect(advice).toEqual([])
 
       healthy.goDown()
       const reader = testbed.client('reader')
@@ -119,13 +132,44 @@ describe('close() after a server has missed sessions', () => {
       expect(await timeToClose(testbed, writer)).toBeLessThan(1500)
     }))
 
-  it('stops copying if the server becomes unreachable again', () =>
-    inVirtualTime({ servers: 2 }, async (testbed) => {
+  it.each([2, 3])('stops copying if the server, one of %i, becomes unreachable again', (servers) =>
+    inVirtualTime({ servers }, async (testbed) => {
       const { writer, returned } = await missSessions(testbed, 60)
       makeCopyingSlow(testbed)
       await untilCopying(testbed)
+      // With this latency, just reading the remaining sessions would take seconds.
+      testbed.network.conditions = { ...testbed.network.conditions, latency: 25 }
       testbed.network.isolate(returned.id)
+      const advice = recordRepairAdvice(writer)
 
       expect(await timeToClose(testbed, writer)).toBeLessThan(2500)
+      expect(advice).toEqual(['CATCHING_UP'])
+    }),
+  )
+
+  it('advises a repair if it runs out of time, and that repair copies the rest', () =>
+    inVirtualTime({ servers: 2 }, async (testbed) => {
+      const { writer, keys, healthy } = await missSessions(testbed, 10)
+      makeCopyingSlow(testbed)
+      await untilReplay(testbed)
+      const advice = recordRepairAdvice(writer)
+
+      await writer.cache.close()
+      expect(advice).toEqual(['CATCHING_UP'])
+
+      await repair(testbed.client('operator').set)
+      healthy.goDown()
+      expect(await countSessions(testbed.client('reader'), keys)).toBe(10)
+    }))
+
+  it('advises a repair if the server rejects the last values in the queue', () =>
+    inVirtualTime({ servers: 2 }, async (testbed) => {
+      const { writer, returned } = await missSessions(testbed, 1)
+      returned.refusal = 'OOM'
+      const advice = recordRepairAdvice(writer)
+
+      await writer.cache.close()
+
+      expect(advice).toEqual(['CATCHING_UP'])
     }))
 })
