@@ -39,17 +39,20 @@ export function onBothServers(define: (shared: SharedServer) => void): void {
         server = await startMysql(kind)
       })
       afterAll(() => server?.stop())
-      if (kind === 'mariadb') beforeEach(() => waitForCheckpoint(server))
+      if (kind === 'mariadb') beforeEach(() => startNewLogFile(server))
       define({ kind, server: () => server, open: (schema, tables) => openDatabase(server, schema, tables) })
     })
   }
 }
 
 /**
- * Waits until MariaDB has finished an earlier test's log rotation, which it does in the background. Until the new
- * file's checkpoint, a starting follower can't tell which commits are visible, so it invalidates whole tables.
+ * Rotates MariaDB's log, and waits for the checkpoint that it then writes in the background. An earlier test may have
+ * left a rotation unfinished. A follower that starts then can't tell which commits are visible, so it invalidates whole
+ * tables.
  */
-async function waitForCheckpoint(server: MysqlServer): Promise<void> {
+async function startNewLogFile(server: MysqlServer): Promise<void> {
+  // The current file may have an event that's too large for SHOW BINLOG EVENTS.
+  await server.query('flush local binary logs')
   await eventually(async () => {
     await server.query('flush local engine logs')
     const [{ File }] = await server.query('show master status')
