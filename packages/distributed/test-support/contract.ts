@@ -1,11 +1,16 @@
 /** Runs the cache contract with two `DistributedCache` clients. */
 import { type ContractCase, cacheContract } from '@mtaio/core/testing'
 import { it } from 'vitest'
+import { storeOf } from '#kit/clients/cache-files.js'
 import { DistributedCache, type DistributedCacheOptions } from '../src/index.js'
+import type { RedisStore } from '../src/redis/store/redis-store.js'
 
 /** This case takes over a second on a server, so only the deep tests run it there. */
 export const LONG_CASE =
   'loads and tags: a load is stored after 12,000 invalidations of other tags, unless its own was among them'
+
+/** How far a client's estimate of the servers' time may be off, in ms. */
+const MAX_SKEW = 50
 
 let namespaces = 0
 
@@ -46,9 +51,7 @@ export function contractCases(
       const clock = { now: () => performance.now() + ahead }
       const all = { namespace: `mtaio${namespaces++}`, operationTimeout: 20, clock, ...options(), ...given }
       await prepare?.(all.namespace!)
-      const [cache, second] = [new DistributedCache(all), new DistributedCache(all)]
-      // Both clients must sync with the servers' time before the test advances their clock.
-      await settle(cache, second)
+      const [cache, second] = await Promise.all([startInSync(all), startInSync(all)])
       return {
         cache,
         second,
@@ -59,4 +62,17 @@ export function contractCases(
       }
     },
   })
+}
+
+/**
+ * Starts a client that knows the servers' time, which it must before a test advances its clock. A client with its own
+ * `clock` measures that time only once, so it's replaced if a stall has skewed the measurement.
+ */
+async function startInSync(options: DistributedCacheOptions, attemptsLeft = 5): Promise<DistributedCache> {
+  const cache = new DistributedCache(options)
+  await cache.start()
+  const skew = (storeOf(cache) as RedisStore).replicas.time.now() - Date.now()
+  if (Math.abs(skew) <= MAX_SKEW || attemptsLeft === 1) return cache
+  await cache.close()
+  return startInSync(options, attemptsLeft - 1)
 }
