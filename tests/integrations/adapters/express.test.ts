@@ -118,7 +118,7 @@ describe.each<[string, () => Cache]>([
   })
 })
 
-describe.each<[string, string, () => Promise<[Cache, stop: () => Promise<unknown>]>]>([
+describe.each<[string, string, () => Promise<[Cache, stop: () => Promise<unknown>, patient?: Cache]>]>([
   [
     'a cache that is closed',
     'CacheClosedError',
@@ -136,9 +136,10 @@ describe.each<[string, string, () => Promise<[Cache, stop: () => Promise<unknown
       const cache = new DistributedCache({ nodes: [node.address], operationTimeout: '200ms' })
       cache.on('error', () => {})
       ends.push(() => cache.close())
-      // On a busy machine, connecting takes longer than the short timeout.
-      await cache.with({ timeout: '20s' }).set('connected', true)
-      return [cache, () => node.stop()]
+      // On a busy machine, calls that should succeed can take longer than the short timeout.
+      const patient = cache.with({ timeout: '20s' })
+      await patient.set('connected', true)
+      return [cache, () => node.stop(), patient]
     },
   ],
 ])('Express backed by %s', (_kind, name, open) => {
@@ -146,9 +147,9 @@ describe.each<[string, string, () => Promise<[Cache, stop: () => Promise<unknown
   const classOf = (text: string) => text.replace('CacheTimeoutError', 'CacheConnectionError')
 
   it("fails a request that has a session with the cache's error", async () => {
-    const [cache, stop] = await open()
+    const [cache, stop, patient = cache] = await open()
     const { url } = await withSessions(cache)
-    const cookie = await login(url)
+    const cookie = await login((await withSessions(patient)).url)
     await stop()
     expect(classOf(await read(url, cookie))).toBe(name)
   })
