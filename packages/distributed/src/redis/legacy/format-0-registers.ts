@@ -63,7 +63,7 @@ export class Format0Registers {
 
   constructor(
     private readonly root: string,
-    private readonly layouts: SlotStrategyChoice,
+    private readonly slotStrategies: SlotStrategyChoice,
   ) {}
 
   /** Looks for format 0 on a server, once. */
@@ -158,7 +158,7 @@ export class Format0Registers {
 
   /** A register and its list are read from the same copy. */
   #keyOf(kind: string, rest: string): string {
-    return `${oldLayoutOf(this.layouts.current).registerPrefixOf(rest)}!${kind}:${rest}`
+    return `${oldLayoutOf(this.slotStrategies.current).registerPrefixOf(rest)}!${kind}:${rest}`
   }
 }
 

@@ -46,7 +46,7 @@ import type { SlotStrategyChoice } from '../per-server/slot-strategy.js'
 
 export interface MixedFormatDependencies {
   readonly root: string
-  readonly layouts: SlotStrategyChoice
+  readonly slotStrategies: SlotStrategyChoice
   readonly encryption: Encryption
   /** True if the cache has `codec: 'json'`. */
   readonly writesJson: boolean
@@ -86,7 +86,7 @@ export class MixedFormat implements RecordFormat {
     writer?: Format2,
   ) {
     this.invalidations = deps.invalidations
-    this.#format2 = new Format2(deps.root, deps.layouts)
+    this.#format2 = new Format2(deps.root, deps.slotStrategies)
     this.#writer = writer ?? this.#format2
     this.#owner = new KeySpace(deps.root).owner
   }

@@ -1,7 +1,6 @@
 /**
- * Detects forward jumps of the wall clock relative to the monotonic clock. A jump (`gap` in property names) means that
- * either the wall clock was set or the machine was suspended, which stops the monotonic clock. Only a server's time can
- * tell the two apart.
+ * Detects forward jumps of the wall clock relative to the monotonic clock. A jump means that either the wall clock was
+ * set or the machine was suspended, which stops the monotonic clock. Only a server's time can tell the two apart.
  */
 import type { Clock } from '@mtaio/core'
 
