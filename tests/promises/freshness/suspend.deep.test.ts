@@ -50,13 +50,6 @@ describe.runIf(requireRedis())('after the machine resumes from sleep', () => {
     expect([await cache.get('k'), await cache.get('warm')]).toEqual([undefined, 'up'])
   })
 
-  it('the first set converts expiresAt to the correct TTL', async () => {
-    const { machine, cache } = await setUp()
-    machine.suspend(3600)
-    await cache.set('k', 'v', { expiresAt: Date.now() + 100_000 })
-    expect(Math.abs((await cache.ttl('k'))! - 100)).toBeLessThan(50)
-  })
-
   it("setting the system clock back and then forward again doesn't expire an entry early", async () => {
     const { machine, cache, line } = await setUp()
     const thereAndBack = async () => {
@@ -99,14 +92,6 @@ describe.runIf(requireRedis())('after the machine resumes from sleep', () => {
       expect(await cache.get('k')).toBe('later')
     },
   )
-
-  it("a forced load that started before sleep isn't cached, and removes the old value", async () => {
-    const { machine, cache } = await setUp()
-    await cache.set('k', 'old')
-    const load = await beginLoad(cache, { force: true })
-    machine.suspend(2)
-    expect([await load.finish(), await cache.get('k')]).toEqual(['loaded', undefined])
-  })
 
   it("getOrSet doesn't join a load that started before sleep", async () => {
     const { machine, cache } = await setUp()

@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { openCache } from '#kit/clients/open-cache.js'
 import { RespClient } from '#kit/clients/resp-client.js'
 import { closeAfterTest, requireRedis, startRedisServer } from '#kit/servers/redis-server.js'
+import { type OneServer, onOneServer } from '#kit/simulated/one-server.js'
 import { CacheNode } from '../../../packages/distributed/src/embedded/index.js'
 import { flipped } from '../../../packages/distributed/test-support/records.js'
 
@@ -68,3 +69,47 @@ it.each([1, 1000])(
     }
   },
 )
+
+const RECORD = 'mtaio/app:key'
+
+describe.each<[string, (setting: OneServer) => unknown]>([
+  ["another application's data", ({ node }) => node.engine.execute(['SET', RECORD, 'not a record'])],
+  [
+    'a corrupted record',
+    async ({ node, other }) => {
+      await other.set('key', 'a value with one flipped bit')
+      const bytes = node.engine.peek(RECORD)!
+      node.engine.execute(['SET', RECORD, flipped(bytes, 8 * Buffer.from(bytes).indexOf('flipped'))])
+    },
+  ],
+  [
+    "a value that the client can't decrypt",
+    ({ testbed }) => {
+      const { cache } = testbed.client('encrypting', { encryption: Buffer.alloc(32) })
+      return cache.namespace('app').set('key', 'secret')
+    },
+  ],
+])('if a key holds %s,', (_, storeUnreadable) => {
+  it.each<[string, (setting: OneServer) => Promise<unknown>]>([
+    ['getOrSet', ({ cache }) => cache.getOrSet('key', () => 'loaded')],
+    ['getOrSetMany', async ({ cache }) => (await cache.getOrSetMany(['key'], () => ({ key: 'loaded' }))).get('key')],
+  ])('%s reports it, counts a miss, and replaces it', (_, load) =>
+    onOneServer({}, async (setting) => {
+      const { cache, other, errors } = setting
+      await storeUnreadable(setting)
+      expect([await load(setting), await other.get('key')]).toEqual(['loaded', 'loaded'])
+      expect(errors).toMatchObject([UNREADABLE])
+      expect(cache.getStats()).toMatchObject({ hits: 0, misses: 1, degraded: 1 })
+    }),
+  )
+
+  it("reads without a loader reject until it's deleted", () =>
+    onOneServer({}, async (setting) => {
+      const { cache } = setting
+      await storeUnreadable(setting)
+      await expect(cache.get('key')).rejects.toMatchObject(UNREADABLE)
+      await expect(cache.getMany(['key'])).rejects.toMatchObject(UNREADABLE)
+      await expect(cache.transaction((txn) => txn.get('key'))).rejects.toMatchObject(UNREADABLE)
+      expect([await cache.delete('key'), await cache.get('key')]).toEqual([true, undefined])
+    }))
+})

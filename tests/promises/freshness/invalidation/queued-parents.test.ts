@@ -7,6 +7,7 @@ import { describe, expect, it } from 'vitest'
 import { rejectCommands } from '#kit/simulated/commands.js'
 import { queuedWrites } from '#kit/simulated/queued-writes.js'
 import { inScenario, ONE_SERVER, TWO_REPLICAS } from '#kit/simulated/scenario.js'
+import { interceptSends } from '#kit/simulated/sends.js'
 
 const settings = { inheritTags: true }
 
@@ -71,6 +72,38 @@ it("parents are invalidated again if only their child's deletion was queued", ()
     failure.stop()
     await recover()
     expect([await other.get('page 1'), await other.get('page 2')]).toEqual([undefined, 'costs 2'])
+  }))
+
+it("parents are invalidated again right away if their child's queued deletion arrives during the call", () =>
+  inScenario({ ...ONE_SERVER, settings }, async ({ testbed, node, client, cache, other }) => {
+    const database = { price: 1 }
+    const [writer, reader] = [shopOn(cache, database), shopOn(other, database)]
+    await reader.page()
+    database.price = 2
+    const failure = rejectCommands(node, /^EVALSHA .* mtaio:price:\S*1/, 'ERR try later')
+    let invalidations = 0
+    interceptSends(client, async ({ command, send }) => {
+      const isInvalidation = command[0] === 'EVALSHA' && command.some((word) => String(word).includes('//tag:'))
+      if (isInvalidation && ++invalidations === 1) {
+        failure.stop()
+        while (queuedWrites(cache) > 0) await testbed.sleep(10)
+      }
+      send()
+    })
+    await Promise.allSettled([writer.price.invalidate(1)])
+    await testbed.sleep(20)
+    expect(invalidations).toBeGreaterThan(1)
+    expect([queuedWrites(cache), await reader.page()]).toEqual([0, 'costs 2'])
+  }))
+
+it("invalidating other tags doesn't resend a queued invalidation that the server keeps rejecting", () =>
+  inScenario({ ...ONE_SERVER, settings }, async ({ testbed, node, cache }) => {
+    const rejections = rejectCommands(node, /^EVALSHA .*tag:rejected/, 'ERR try later')
+    await expect(cache.deleteByTag('rejected')).rejects.toThrow()
+    await testbed.sleep(5000)
+    const before = rejections.count
+    for (const tag of ['a', 'b', 'c']) await cache.deleteByTag(tag)
+    expect([rejections.count, queuedWrites(cache)]).toEqual([before, 1])
   }))
 
 it('once a replica has caught up, parents that were stored meanwhile are invalidated on the other replica too', () =>
