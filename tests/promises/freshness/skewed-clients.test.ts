@@ -20,15 +20,23 @@ it('clear() removes an entry that another client set right after deleteByTag, de
   }
 })
 
-it("an entry doesn't outlive its TTL if its writer has a fast clock and connects late", () =>
-  inVirtualTime({ servers: 3 }, async (testbed) => {
-    const { cache } = testbed.client('c', {}, { skew: 3_600_000 })
-    for (const id of NODES) testbed.network.cut('c', id, 'both')
-    testbed.time.schedule(() => testbed.network.heal(), 1930)
-    await cache.set('a', 'short', 1).catch(() => undefined)
-    await testbed.sleep(2000)
-    expect(await testbed.client('other').cache.get('a')).toBeUndefined()
-  }))
+it.each([
+  { outage: 300, stored: 'short' },
+  { outage: 1930, stored: undefined },
+])(
+  "an entry doesn't outlive its TTL if its writer has a fast clock and connects after $outage ms",
+  ({ outage, stored }) =>
+    inVirtualTime({ servers: 3 }, async (testbed) => {
+      const { cache } = testbed.client('c', {}, { skew: 3_600_000 })
+      for (const id of NODES) testbed.network.cut('c', id, 'both')
+      testbed.time.schedule(() => testbed.network.heal(), outage)
+      await cache.set('a', 'short', 3).catch(() => undefined)
+      const other = testbed.client('other').cache
+      expect(await other.get('a')).toBe(stored)
+      await testbed.sleep(4000)
+      expect(await other.get('a')).toBeUndefined()
+    }),
+)
 
 it("a client with a fast clock reads its own write before it has learned the servers' time", () =>
   inVirtualTime({ servers: 3 }, async (testbed) => {

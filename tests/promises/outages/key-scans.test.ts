@@ -1,7 +1,11 @@
 /** `keys()` lists every entry while a replica of each is reachable, and rejects otherwise. */
 import { expect, it } from 'vitest'
+import { ALL_BYSTANDERS } from '#kit/simulated/bystanders.js'
 import { interceptCommands, recordCommands, rejectCommands } from '#kit/simulated/commands.js'
 import { onStandalone, type SimulatedCache } from '#kit/simulated/standalone.js'
+
+/** `onStandalone` stores `key` beside the unrelated entries. */
+const ALL_KEYS = ALL_BYSTANDERS.entries + 1
 
 async function countKeys(cache: SimulatedCache): Promise<number> {
   let count = 0
@@ -11,19 +15,17 @@ async function countKeys(cache: SimulatedCache): Promise<number> {
 
 it("tries a failing server once, and skips it while it's marked as down", () =>
   onStandalone({ servers: 2 }, async ({ testbed, cache }) => {
-    const expected = await countKeys(cache)
     rejectCommands(testbed.node('n1:1'), /./, 'LOADING Redis is loading the dataset in memory')
     const scans = recordCommands(testbed.node('n1:1'), /^SCAN/)
-    expect([await countKeys(cache), await countKeys(cache), scans.length]).toEqual([expected, expected, 1])
+    expect([await countKeys(cache), await countKeys(cache), scans.length]).toEqual([ALL_KEYS, ALL_KEYS, 1])
   }))
 
 it('waits out a brief outage of a server that holds the only copies', () =>
   onStandalone({ servers: 2, replicationFactor: 1 }, async ({ testbed, cache, first }) => {
-    const expected = await countKeys(cache)
     first.goDown()
     await cache.get('key')
     testbed.time.schedule(() => first.comeBack(), 500)
-    expect(await countKeys(cache)).toBe(expected)
+    expect(await countKeys(cache)).toBe(ALL_KEYS)
   }))
 
 it('rejects if as many servers are down as each key has replicas', () =>
