@@ -96,7 +96,8 @@ async function list(store: OpenStore, connection: Connection, selection: Selecti
   const summary =
     hidden > 0 ? `no live entry matches; --all lists ${formatCount(hidden, 'key')} in other states` : 'no entry matches'
   const memoizedHint = await memoizedKeyHint(store, connection.names, pattern)
-  const hint = memoizedHint ?? (hasNested ? undefined : await namespaceHint(store, connection))
+  const hint =
+    memoizedHint ?? (hasNested ? undefined : await namespaceHint(store, connection, { foundOldEntries: hidden > 0 }))
   warn(hint === undefined ? summary : `${summary}; ${hint}`)
 }
 
