@@ -1,7 +1,9 @@
 /** Runs decorators as their users do: compiled by tsc, esbuild and swc, in both conventions. */
 import { createRequire } from 'node:module'
 import { transformSync } from 'esbuild'
-import ts from 'typescript'
+
+// An `import` would make Node.js scan the whole compiler for its exports, which takes longer than loading it.
+const ts: typeof import('typescript') = createRequire(import.meta.url)('typescript')
 
 type Compile = (source: string, isLegacy: boolean) => string
 
