@@ -96,8 +96,7 @@ async function list(store: OpenStore, connection: Connection, selection: Selecti
   const summary =
     hidden > 0 ? `no live entry matches; --all lists ${formatCount(hidden, 'key')} in other states` : 'no entry matches'
   const memoizedHint = await memoizedKeyHint(store, connection.names, pattern)
-  const hint =
-    memoizedHint ?? (hasNested ? undefined : await namespaceHint(store, connection, { foundOldEntries: hidden > 0 }))
+  const hint = memoizedHint ?? (hasNested || hidden > 0 ? undefined : await namespaceHint(store, connection))
   warn(hint === undefined ? summary : `${summary}; ${hint}`)
 }
 

@@ -55,5 +55,5 @@ export async function hintFor(
   // After `mtaio del`, even a key that never had an entry counts as deleted.
   if (state !== 'absent' && state !== 'deleted') return undefined
   const hint = await memoizedKeyHint(store, connection.names, key)
-  return hint ?? namespaceHint(store, connection, { key, foundOldEntries: state === 'deleted' })
+  return hint ?? (state === 'absent' ? namespaceHint(store, connection, key) : undefined)
 }
