@@ -8,6 +8,8 @@ const EXPECTED = [
   /^ttl: 1000 seconds is/,
   /^a transaction's block ended without commit\(\)/,
   /^loading 'foreign' in the namespace/,
+  /^a load has blocked its key/,
+  /^close\(\) canceled a background refresh/,
   // Tests of failures without an error listener.
   /^verifyHits could not check the hit on 'a'/,
   /^the lock had expired or was removed when its function ended/,
