@@ -34,3 +34,21 @@ it.each(['tll', 'toString', '__proto__', 'constructor'])(
     expect(await cache.ttl('k')).toBe(300)
   },
 )
+
+it('names the class of a tag that JSON would show as a string', async () => {
+  class ObjectId {
+    toJSON = () => '65f1'
+  }
+  const tags = ['users', new ObjectId()] as string[]
+  const cache = new TTLCache()
+  const message = 'each of the tags must be a non-empty string, not an instance of ObjectId'
+  await expect(cache.set('k', 1, { tags })).rejects.toThrow(message)
+  await expect(cache.deleteByTag(tags)).rejects.toThrow(message)
+})
+
+it.each(['keys', 'values', 'entries'] as const)('%s shows how to pass a prefix if it gets a string', (method) => {
+  const { sync } = new TTLCache()
+  sync.setMany({ 'user:1': 1, 'post:1': 2 })
+  expect(() => [...sync[method]('user:' as never)]).toThrow("a key filter must be { prefix: '…' }, not 'user:'")
+  expect([...sync[method]({ prefix: 'user:' })]).toHaveLength(1)
+})
