@@ -45,7 +45,7 @@ describe.each(KINDS)('graceful shutdown with %s', (kind) => {
     const setTimeout = vi.fn((_callback: () => void) => ({ unref() {} }))
     // Only a running handler delays `beforeExit` here. shutdown.deep.test.ts covers a real process and pool.
     const pool = { end: vi.fn(async () => hasAbandonedHandler || process.emit('beforeExit')) }
-    await evaluate(blockWith('frameworks.md', 'SIGTERM'), { process, server, cache, pool, setTimeout })
+    await evaluate(blockWith('production.md', 'SIGTERM'), { process, server, cache, pool, setTimeout })
     const request = async (): Promise<string> => {
       const [response] = await once(get({ host: '127.0.0.1', port, agent }), 'response')
       return text(response as IncomingMessage)
