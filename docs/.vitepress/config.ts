@@ -31,7 +31,8 @@ export default defineConfig({
         miniSearch: {
           searchOptions: {
             // These pages repeat the words of the guides, which should come first. The browser gets only this function's text.
-            boostDocument: (id: string) => (/^\/(api|benchmarks|contributing|migration)\b/.test(id) ? 0.5 : 1),
+            boostDocument: (id: string) =>
+              /^\/(api|benchmarks|contributing|migration|packages\/redis)\b/.test(id) ? 0.5 : 1,
           },
         },
       },
