@@ -1,9 +1,10 @@
 /** The repository installs from a git URL. Needs `npm run build`, to compare with. */
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { appendFileSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { expect, it } from 'vitest'
 import { readPackages } from '../../../scripts/lib/packages.mjs'
+import { spanWith } from '../docs/run-recipe.js'
 import {
   emptyProject,
   expectCommandToRun,
@@ -39,9 +40,10 @@ function declarationsIn(folder: string) {
 it('installs from a git URL with npm, and exposes the packages as @mtaio/*', async () => {
   const project = emptyProject()
   const { url } = await repositoryOfWorkingTree()
-  await run(project, 'npm', 'install', '--allow-git=all', url)
+  appendFileSync(join(project, '.npmrc'), `${spanWith('../README.md', 'allow-git')}\n`)
+  await run(project, 'npm', 'install', url)
   // A later install must neither prune the links nor ask a registry for the packages.
-  await run(project, 'npm', 'install', '--allow-git=all')
+  await run(project, 'npm', 'install')
   await run(project, 'npm', 'ls', '--all')
 
   await expectProgramToRun(project, '@mtaio')
