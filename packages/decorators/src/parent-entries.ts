@@ -1,7 +1,7 @@
 /**
- * With `inheritTags`, invalidates parent entries when a memoized result that they depend on changes. A parent entry (a
- * "page" in the code) is any entry whose loader calls a memoized function. It's linked to the result (a "part") by
- * internal tags, as described in core's `part-tags.ts`.
+ * With `inheritTags`, invalidates parent entries when a memoized result that they depend on changes. A parent entry is
+ * any entry whose loader calls a memoized function. It's linked to the result (a "part") by internal tags, as described
+ * in core's `part-tags.ts`.
  */
 import type { Cache } from '@mtaio/core'
 import { findNamespace, scopes, tagsOfPart } from '@mtaio/core/engine'
@@ -15,22 +15,26 @@ export function inheritsTags(cache: Cache): boolean {
  * If a parent entry is being loaded, links it to this key so that invalidating the result also invalidates the parent.
  */
 export function followResult(cache: Cache, key: string): void {
-  const page = scopes.load
-  const namespace = page && findNamespace(cache)
-  if (namespace?.shared.inheritsTags) page?.usePart(namespace, tagsOfPart(key))
+  const parent = scopes.load
+  const namespace = parent && findNamespace(cache)
+  if (namespace?.shared.inheritsTags) parent?.usePart(namespace, tagsOfPart(key))
 }
 
 /**
  * Waits for a cache write or delete, then invalidates the parent entries that depend on the changed results, even if
  * the change failed.
  *
- * @param tagsOfPages - Returns the internal tags that link parent entries to those results.
+ * @param tagsOfParents - Returns the internal tags that link parent entries to those results.
  * @throws The error from `change` if it failed, and otherwise any error from the invalidation.
  */
-export function thenRemovePages<R>(cache: Cache, change: Promise<R>, tagsOfPages: () => readonly string[]): Promise<R> {
+export function thenRemoveParents<R>(
+  cache: Cache,
+  change: Promise<R>,
+  tagsOfParents: () => readonly string[],
+): Promise<R> {
   if (!inheritsTags(cache)) return change
   const remove = (): unknown => {
-    const tags = tagsOfPages()
+    const tags = tagsOfParents()
     return tags.length > 0 && cache.deleteByTag(tags)
   }
   return Promise.allSettled([change])
@@ -42,6 +46,6 @@ export function thenRemovePages<R>(cache: Cache, change: Promise<R>, tagsOfPages
  * Invalidates parent entries without rejecting, because `refresh` must return its result even during a cache outage. In
  * that case, the invalidation is queued and the error is reported.
  */
-export async function removePagesQuietly(cache: Cache, tags: readonly string[]): Promise<void> {
+export async function removeParentsQuietly(cache: Cache, tags: readonly string[]): Promise<void> {
   await cache.deleteByTag(tags).catch((error: unknown) => findNamespace(cache)?.reportError(error))
 }
