@@ -13,6 +13,7 @@ export const COMMITS = {
   '1.8.0': '571a9b1',
   '1.9.0': '60e574e',
   '1.10.0': '55d4257',
+  '1.11.0': 'f70810b',
 } as const
 
 export type ReleaseVersion = keyof typeof COMMITS
