@@ -3,5 +3,6 @@ import { DistributedCache } from '@mtaio/distributed'
 
 const [nodes, ...keys] = process.argv.slice(2)
 const cache = new DistributedCache({ nodes })
+cache.on('error', (error) => console.log(`The short-lived process's cache handled a problem: ${error.message}`))
 console.log(`A short-lived process deleted ${await cache.deleteMany(keys)} entries, and is exiting.`)
 await cache.close()
