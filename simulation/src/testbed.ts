@@ -79,6 +79,15 @@ export class Testbed {
     return this.time.now - start
   }
 
+  /** Heals the network and the servers, and stops intercepting their commands. */
+  endFailures(): void {
+    this.network.heal()
+    for (const node of this.nodes) {
+      node.intercept = undefined
+      node.mishapOf = undefined
+    }
+  }
+
   /** Stops the only real timers, which belong to near caches. */
   close(): void {
     for (const { near } of this.#clients) near?.close()

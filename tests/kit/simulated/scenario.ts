@@ -67,11 +67,7 @@ export function inScenario(deployment: Deployment, test: (scenario: Scenario) =>
       },
     })
 
-    testbed.network.heal()
-    for (const node of testbed.nodes) {
-      node.intercept = undefined
-      node.mishapOf = undefined
-    }
+    testbed.endFailures()
     expect(await countBystanders(newClient())).toEqual(ALL_BYSTANDERS)
   })
 }

@@ -1,9 +1,10 @@
 /** A cache that's already in use on simulated standalone servers, and ways to inspect each server's copy of it. */
+import { expect } from 'vitest'
 import { decodeRecord, isGap } from '../../../packages/distributed/src/redis/format/envelope.js'
 import { type MissedWriteNote, noteKeysOf, notesIn } from '../../../packages/distributed/src/redis/format/note.js'
 import { contentOf } from '../../../packages/distributed/src/redis/per-server/documents/documents.js'
 import { Placement } from '../../../packages/distributed/src/redis/replicas/placement.js'
-import { storeBystanders } from './bystanders.js'
+import { ALL_BYSTANDERS, countBystanders, storeBystanders } from './bystanders.js'
 import { type RecordedEvents, recordEvents } from './events.js'
 import {
   inVirtualTime,
@@ -18,6 +19,8 @@ export type SimulatedCache = SimulatedClient['cache']
 
 export interface Layout extends Settings {
   readonly servers: number
+  /** Why the test is expected to lose unrelated entries. Giving a reason skips the final count. */
+  readonly losesBystanders?: string
 }
 
 export const MAJORITY: Layout = { servers: 3, ...MAJORITY_QUORUMS }
@@ -47,7 +50,9 @@ export interface Standalone {
   keepBusy(cache: SimulatedCache, ms: number): Promise<void>
 }
 
-export function onStandalone({ servers, ...given }: Layout, test: (setup: Standalone) => Promise<void>): Promise<void> {
+/** Runs `test` in virtual time, and then checks that a new client still finds all unrelated entries and sessions. */
+export function onStandalone(layout: Layout, test: (setup: Standalone) => Promise<void>): Promise<void> {
+  const { servers, losesBystanders, ...given } = layout
   return inVirtualTime({ servers }, async (testbed) => {
     const settings: Settings = { defaultTtl: '1d', ...given }
     const client = testbed.client('main', settings)
@@ -78,6 +83,11 @@ export function onStandalone({ servers, ...given }: Layout, test: (setup: Standa
         }
       },
     })
+
+    if (losesBystanders !== undefined) return
+    testbed.endFailures()
+    const survivors = await countBystanders(testbed.client('final count', settings).cache)
+    expect(survivors, 'the unrelated entries that survived').toEqual(ALL_BYSTANDERS)
   })
 }
 
