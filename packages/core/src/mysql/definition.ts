@@ -48,6 +48,7 @@ const ANY_FOREIGN_KEY = new RegExp(`^ +(CONSTRAINT ${NAME} )?FOREIGN KEY `, 'gm'
  * MariaDB's system versioning logs deletes as updates.
  */
 const PLAIN_INNODB = /^\) (\/\*.*\*\/ )?ENGINE=InnoDB(?!.*(SYSTEM VERSIONING|SEQUENCE=1))/m
+const VERSIONED = /^\) .*WITH SYSTEM VERSIONING/m
 /** Matches hash-based unique keys. MariaDB appends a hidden column for each one. */
 const HASHED_KEY = /^ +UNIQUE KEY .* USING HASH/gm
 
@@ -101,12 +102,17 @@ function onDeleteIn(actions: string): ForeignKey['onDelete'] {
 
 function problemOf(table: TableName, sql: string, server: Server): Error | undefined {
   const identifier = identifierOf(table)
+  // Don't suggest converting a versioned table, which would delete its history.
+  if (VERSIONED.test(sql)) return unsupported(identifier, 'is system-versioned')
   if (!PLAIN_INNODB.test(sql)) return notPlain(identifier)
   if (countIn(sql, FOREIGN_KEY) !== countIn(sql, ANY_FOREIGN_KEY)) {
-    return new CacheConfigError(`${identifier} has a foreign key in an unknown form: leave it out of the option tables`)
+    return unsupported(identifier, 'has a foreign key in an unknown form')
   }
   if (server.isLogged(table.database)) return undefined
-  return new MysqlSetupError(`binlog_do_db or binlog_ignore_db keeps ${identifier} out of the log: remove that filter`)
+  return new MysqlSetupError(
+    `binlog_do_db or binlog_ignore_db keeps ${identifier} out of the log: ` +
+      'copy its database to any replicas, which would otherwise stop, and then make the filter allow that database',
+  )
 }
 
 /** Converts a table-specific server error to a setup error, and rethrows any other error. */
@@ -119,6 +125,12 @@ function explain(error: unknown, identifier: string, { account }: Server): Error
   if (String(Object(error).message).startsWith('SHOW VIEW')) return notPlain(identifier)
   const text = `${account} may not read the definition of ${identifier}, which is followed or cascades into a followed table`
   return new MysqlSetupError(text, `grant select on ${identifier} to ${account};`)
+}
+
+function unsupported(identifier: string, why: string): Error {
+  return new CacheConfigError(
+    `${identifier} ${why}: leave it, and any table that it cascades into, out of the tables option`,
+  )
 }
 
 function notPlain(identifier: string): Error {

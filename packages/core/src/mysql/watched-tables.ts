@@ -164,7 +164,7 @@ function followColumn(table: string, { columns, followed }: Watched, name: strin
   const place = columns.findIndex((column) => column.name === name)
   const column = columns[place]
   if (column === undefined) return refused('the table has no such column: correct the tables option')
-  if (column.isVirtual) return refused('the binary log may omit a virtual column: make it a stored column')
+  if (column.isVirtual) return refused('the binary log may omit a virtual column: leave the column out')
   const normalizer = normalizerOf(column.type, column.collation)
   if (normalizer === undefined) return refused('its type or collation is unsupported: leave the column out')
   followed.set(name, { name, place, normalizer })
