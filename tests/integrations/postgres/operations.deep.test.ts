@@ -212,11 +212,26 @@ describe.runIf(HAS_POSTGRES)('with logical replication', () => {
     expect([warnings, await subscriber.value("select to_regnamespace('mtaio')")]).toEqual([[], null])
   })
 
+  it('the remedy for FOR ALL TABLES resumes an older subscriber, without sending it the change log', async () => {
+    const { source, subscriber, warnings } = await replicate('all tables')
+    const hint = expect.stringMatching(/on each subscriber.*also drop and recreate the publication without mtaio/)
+    expect(warnings).toMatchObject([{ hint }])
+
+    // A new publication isn't enough, because the setup's own rows were published under the old one.
+    await subscriber.query(postgresSetup(TABLES))
+    await source.asSuperuser('begin; drop publication published; create publication published for table notes; commit')
+    await subscriber.asSuperuser('alter subscription copy refresh publication')
+    await writeAndPrune(source, subscriber)
+    expect(await subscriber.value('select array_agg(srrelid::regclass::text) from pg_subscription_rel')).toEqual([
+      'notes',
+    ])
+  })
+
   it.runIf(requirePostgresMajor(18))(
     'setup warns about FOR ALL TABLES, and a PostgreSQL 18 subscriber applies pruning with index scans',
     async () => {
       const { source, subscriber, warnings } = await replicate('all tables', findPostgresMajor(18))
-      const hint = expect.stringMatching(/^Publish a list .* without mtaio.*PostgreSQL 16 or later.*on each subscriber/)
+      const hint = expect.stringMatching(/^Run this SQL on each subscriber.*PostgreSQL 15 or earlier/)
       expect(warnings).toMatchObject([{ severity: 'WARNING', hint }])
       await subscriber.query(postgresSetup(TABLES))
       await subscriber.asSuperuser('alter subscription copy refresh publication with (copy_data = false)')

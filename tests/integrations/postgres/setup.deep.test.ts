@@ -146,6 +146,19 @@ describe.runIf(HAS_POSTGRES)('followPostgres', () => {
     }
   })
 
+  it('says to create a missing table before running the SQL that follows it', async () => {
+    const database = await postgres.open()
+    const options = { ...BY_SYNC, tables: { notes: ['id'] } }
+    const error = await database.follow(options).catch((thrown) => thrown)
+    expect(error.message).toContain(`Correct the tables option, or create the table and run: ${error.sql}`)
+
+    await database.query(`create table notes (id integer); ${error.sql}`)
+    const following = await database.follow(options)
+    const gone = await probe(following, { note: following.db.rows('notes', { id: 1 }) })
+    await database.query('insert into notes values (1)')
+    expect(await gone()).toEqual(['note'])
+  })
+
   it('rejects a missing table, a view, and a partition', async () => {
     const database = await postgres.open(`${BLOG} create view names as select name from users;
       create table events (year integer) partition by list (year); create table others partition of events default`)

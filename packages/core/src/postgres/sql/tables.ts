@@ -30,8 +30,8 @@ export const TABLES = `
 
   if exists (select from pg_publication where puballtables) then
     raise warning 'a publication for all tables includes the schema mtaio, and its subscribers stop until they have that schema'
-      using hint = 'Publish a list of tables or schemas without mtaio. Or, if all subscribers have PostgreSQL 16 or later, '
-        || 'run this SQL on each subscriber, too. Earlier versions scan the whole log for each row that is pruned.';
+      using hint = 'Run this SQL on each subscriber, too. If one has PostgreSQL 15 or earlier, also drop and recreate the '
+        || 'publication without mtaio, in one transaction. Those versions scan the whole log for each row that is pruned.';
   end if;
 
   -- The version of this schema, and how far the log has been pruned.
