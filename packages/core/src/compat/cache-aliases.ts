@@ -1,9 +1,12 @@
 /** Deprecated method names, implemented on top of `Cache<T>`. A cache gets them by extending one of these classes. */
 import type { Cache, DeprecatedCalls, GetOrSetOptions, Inspection } from '../cache.js'
+import { warnOfSecondTag } from '../input/redis-habits.js'
 
 /** All deprecated aliases except `inspect`, for caches that implement that method themselves. */
 export class RenamedCalls<T> {
-  deleteByTags(this: Cache<T>, tags: Iterable<string>): Promise<void> {
+  deleteByTags(this: Cache<T>, tags: Iterable<string>): Promise<void>
+  deleteByTags(this: Cache<T>, tags: Iterable<string>, ...extra: unknown[]): Promise<void> {
+    warnOfSecondTag(tags, extra, 'deleteByTag')
     return this.deleteByTag(tags)
   }
 

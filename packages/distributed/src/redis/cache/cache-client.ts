@@ -1,5 +1,6 @@
 /** A minimal single-server wrapper around `DistributedCache`. */
 import type { Duration } from '@mtaio/core'
+import { warnOfFilter, warnOfSecondKey } from '@mtaio/core/engine'
 import { CacheConnectionError } from '@mtaio/exceptions'
 import type { NodeInput } from '../transport/node-address.js'
 import { DistributedCache } from './distributed-cache.js'
@@ -76,7 +77,9 @@ export class CacheClient<T = any> {
   }
 
   /** Deletes a key, and returns whether it existed. */
-  async delete(key: string): Promise<boolean> {
+  delete(key: string): Promise<boolean>
+  async delete(key: string, ...extra: unknown[]): Promise<boolean> {
+    warnOfSecondKey(extra, 'delete', 'two calls')
     return this.#connected.delete(key)
   }
 
@@ -90,7 +93,9 @@ export class CacheClient<T = any> {
   }
 
   /** Deletes all entries in the client's namespace. */
-  async clear(): Promise<void> {
+  clear(): Promise<void>
+  async clear(...extra: unknown[]): Promise<void> {
+    warnOfFilter(extra)
     await this.#connected.clear()
   }
 
