@@ -37,7 +37,10 @@ export function meterCaches(
   }
 }
 
-/** @deprecated Use `traceCaches({ users })` from `@mtaio/core/otel`. This version traces every cache in the process. */
+/**
+ * @deprecated This version traces every cache in the process. Pass each cache and namespace to `traceCaches({ users })`
+ *   from `@mtaio/core/otel`. It has no `requireParent`, and its `calls` are method names.
+ */
 export function traceCaches(options?: TraceAllCachesOptions): () => void {
   // Patch the base classes, which define the cache methods, so that namespaces are traced too.
   const prototypes = [TTLCache, DistributedCache].map(({ prototype }) => Object.getPrototypeOf(prototype))

@@ -17,7 +17,7 @@ export interface DeprecatedNodeOptions {
   readonly logger?: object | undefined
 }
 
-/** @deprecated Use the Node.js TLS options instead: `{ key, cert, ca, requestCert: true }`. */
+/** @deprecated Use the Node.js TLS options: `{ key, cert }`. Replace any `clientCa` with `ca` and `requestCert: true`. */
 export interface NodeTlsOptions {
   /** The server's private key, in PEM format. */
   readonly key: string | Uint8Array

@@ -153,6 +153,24 @@ it('CacheClient ignores the tuning options of removed features, with a warning f
   await client.set('k', 'v')
   expect(await client.get('k')).toBe('v')
   for (const name of Object.keys({ ...options, ...nearCache })) expect(warnings()).toContain(`${name} has no effect`)
+  expect(warnings()).toMatch(/wallClock has no effect.*`clock: \{ now \}`/)
+})
+
+it('accepts the clock that the warning about wallClock suggests', async () => {
+  const cache = open({ clock: { now: Date.now } })
+  await cache.set('k', 'v')
+  expect(await cache.get('k')).toBe('v')
+})
+
+it('deleteByTags and CacheClient warn about the arguments that they ignore', async () => {
+  await using client = new CacheClient({ namespace: 'ignored-arguments', operationTimeout: 20 })
+  await client.connect(nodes[0].address)
+  await Object(client).delete('a', 'b')
+  await Object(client).clear('user:')
+  await Object(open()).deleteByTags(['a'], ['b'])
+  expect(warnings()).toContain('delete(a, b) ignores a second argument: use two calls')
+  expect(warnings()).toContain('clear() removes all keys and ignores its argument')
+  expect(warnings()).toContain('deleteByTag(a, b) ignores a second argument')
 })
 
 it('ignores deprecated node weights with a warning', async () => {

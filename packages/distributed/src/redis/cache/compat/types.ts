@@ -30,7 +30,10 @@ export interface CompressionOptions {
   level?: number | undefined
 }
 
-/** @deprecated Use `encryption: [newKey, oldKey]`. Keys don't need IDs. */
+/**
+ * @deprecated Use `encryption: [newKey, oldKey]`. Keys don't need IDs. That form rejects unencrypted entries, so if you
+ *   use `acceptPlain`, wait until they have expired or been rewritten.
+ */
 export interface EncryptionOptions {
   /** The encryption keys. The first is used to encrypt, and any of them can decrypt. */
   keys: readonly { readonly id: string; readonly key: EncryptionKey }[]
