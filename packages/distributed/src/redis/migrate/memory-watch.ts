@@ -45,6 +45,6 @@ function numberIn(info: string, field: string): number {
 }
 
 function serverIsFull({ id }: Replica, fact: string): CacheConfigError {
-  const text = `the migration has stopped because ${id} ${fact}: raise its maxmemory and migrate again, or use \`discard\` to accept the loss of entries`
+  const text = `the migration has stopped because ${id} ${fact}: raise its maxmemory and migrate again, or use \`discard\` to accept the loss of entries, and of any other application's keys there`
   return new CacheConfigError(text, { node: id, code: 'SERVER_FULL' })
 }
