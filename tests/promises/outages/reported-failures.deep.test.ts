@@ -91,6 +91,20 @@ describe.each(['memory', 'SQLite'])('a hung load in %s', (backend) => {
   })
 })
 
+it('a hung load also causes a warning with the default clock, whose readings are cached', async () => {
+  const { open, warnings } = await setUp('memory')
+  const cache = open()
+  const start = performance.now()
+  const now = vi.spyOn(performance, 'now')
+  onTestFinished(() => now.mockRestore())
+  for (const seconds of [0, 31, 62]) {
+    now.mockReturnValue(start + seconds * 1000)
+    await cache.has('unrelated')
+    cache.getOrSet('key', never).catch(() => undefined)
+  }
+  expect(warnings).toEqual([expect.stringContaining('`timeout`')])
+})
+
 describe.each(['SQLite', 'a server'])('close() during a refresh on %s', (backend) => {
   const STALE = { staleWhileRevalidate: '1h' } as const
 
