@@ -95,7 +95,7 @@ export class CacheClient<T = any> {
   /** Deletes all entries in the client's namespace. */
   clear(): Promise<void>
   async clear(...extra: unknown[]): Promise<void> {
-    warnOfFilter(extra)
+    warnOfFilter(extra, "a DistributedCache's deleteByPrefix or deleteByTag")
     await this.#connected.clear()
   }
 
