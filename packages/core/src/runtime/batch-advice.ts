@@ -3,14 +3,13 @@
  * the requested keys. That can't be an error, because a correct loader may return keys that weren't requested. To save
  * bundle size, browsers skip this check.
  */
-import { isIterable } from '../input/predicates.js'
 
 /** The properties in which database drivers and API clients commonly return rows. */
 const ROWS_PROPERTY = /^(rows|data|body|results?|items|docs|documents|records|recordset|resources|responses|hits)$/i
 
 /** Returns a warning if the result is probably a query or its response instead of entries. */
 export function adviseOnBatch(result: object, requested: ReadonlyMap<string, unknown>): string | undefined {
-  if (isIterable(result)) return undefined
+  if (Symbol.iterator in result) return undefined
   for (const key of requested.keys()) if (Object.hasOwn(result, key)) return undefined
   const wrapsRows = Object.entries(result).some(
     ([name, value]) => ROWS_PROPERTY.test(name) && typeof value === 'object',
