@@ -17,7 +17,7 @@ rmSync(SUMMARY, { force: true })
 const { parseCLI, startVitest } = await import('vitest/node')
 const { filter, options } = parseCLI(['vitest', 'run', ...process.argv.slice(2)])
 const vitest = await startVitest('test', filter, {
-  project: ['isolated', 'shared'],
+  project: ['isolated', 'reloaded', 'shared'],
   ...options,
   watch: false,
   coverage: { enabled: true, reportOnFailure: true, reporter: ['html', 'json-summary'], ...options.coverage },

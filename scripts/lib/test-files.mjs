@@ -11,14 +11,19 @@ const MEASURES_GARBAGE = /WeakRef|memoryUsage|expose[-_]gc/
 
 /** Signs that a test file changes its process, or depends on what earlier files have left in it. */
 const NEEDS_OWN_PROCESS = [
-  /resetModules|vi\.(mock|doMock|stubGlobal|stubEnv)\(|globalThis|reflect-metadata|node:test/,
+  /vi\.(mock|doMock|stubEnv)\(|globalThis|reflect-metadata|node:test/,
   /process\.(env|chdir|on|once)\b/,
-  // A warning of each kind is emitted once per process.
+  // Garbage of other files would count.
+  MEASURES_GARBAGE,
+]
+
+/** Signs that a test file needs a fresh copy of the sources. */
+const NEEDS_FRESH_SOURCES = [
+  /resetModules|vi\.stubGlobal\(/,
+  // Each copy emits a kind of warning only once.
   /emitWarning|(console|process), 'warn/,
   // The caches of other files would refresh the cached time.
   /\bcoarse\[/,
-  // Garbage of other files would count.
-  MEASURES_GARBAGE,
   // This helper registers its cleanup when it's imported.
   /core-process\.js/,
 ]
@@ -47,20 +52,29 @@ export function filesOfDeepRun() {
  * Importing the sources costs more than most tests do, so files run one after another in the same process where they can.
  *
  * @param {string} [folder] limits the search to a folder, given relative to the root and with a trailing slash
- * @returns {Record<'isolated' | 'shared' | 'deep' | 'deep-isolated' | 'deep-shared', string[]>} the files of Vitest's projects
+ * @returns {Record<'isolated' | 'reloaded' | 'shared' | 'deep' | 'deep-isolated' | 'deep-shared', string[]>} the files of Vitest's projects
  */
 export function filesByProject(folder = '') {
-  const files = { isolated: [], shared: [], deep: [], 'deep-isolated': [], 'deep-shared': [] }
+  const files = { isolated: [], reloaded: [], shared: [], deep: [], 'deep-isolated': [], 'deep-shared': [] }
   for (const path of sourcesIn(folder).filter((each) => each.endsWith('.test.ts'))) {
     const text = textOf(path)
-    const kind = NEEDS_OWN_PROCESS.some((sign) => sign.test(text)) ? 'isolated' : 'shared'
+    const kind = isolationOf(text)
     if (!path.endsWith('.deep.test.ts')) files[kind].push(path)
     else if (NEEDS_OLDEST_NODE.test(path) || MEASURES_GARBAGE.test(text)) files.deep.push(path)
     // These tests lock files and fill disks, and take so long that sharing a process would save little.
     else if (text.includes('needsSqlite')) files['deep-isolated'].push(path)
-    else files[`deep-${kind}`].push(path)
+    else files[kind === 'shared' ? 'deep-shared' : 'deep-isolated'].push(path)
   }
   return files
+}
+
+/**
+ * @param {string} text a test file's source
+ * @returns {'isolated' | 'reloaded' | 'shared'}
+ */
+function isolationOf(text) {
+  if (NEEDS_OWN_PROCESS.some((sign) => sign.test(text))) return 'isolated'
+  return NEEDS_FRESH_SOURCES.some((sign) => sign.test(text)) ? 'reloaded' : 'shared'
 }
 
 /**

@@ -30,7 +30,7 @@ describe('vitest inside a package', () => {
     const output = runTool('vitest/vitest.mjs', ['list', '--filesOnly', '--json'], join(root, 'packages/core'))
     const listed: { file: string; projectName: string }[] = JSON.parse(output)
     const files = filesByProject()
-    const expected = (['isolated', 'shared'] as const).flatMap((project) =>
+    const expected = (['isolated', 'reloaded', 'shared'] as const).flatMap((project) =>
       files[project].filter((path) => path.startsWith('packages/core/')).map((path) => [project, join(root, path)]),
     )
     expect(expected).not.toEqual([])
