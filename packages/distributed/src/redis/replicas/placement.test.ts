@@ -123,14 +123,16 @@ describe('key placement', () => {
 
   it('moves about a quarter of the keys when a fourth node is added, all to the new node', () => {
     const [three, four] = [new Placement(['a:1', 'b:1', 'c:1']), new Placement(['a:1', 'b:1', 'c:1', 'd:1'])]
+    const destinations = new Set<string>()
     let moved = 0
     for (const key of KEYS) {
       const [from] = three.order(key, 1)
       const [to] = four.order(key, 1)
       if (from === to) continue
-      expect(to).toBe('d:1')
+      destinations.add(to!)
       moved++
     }
+    expect([...destinations]).toEqual(['d:1'])
     expect(moved / KEYS.length).toBeGreaterThan(0.24)
     expect(moved / KEYS.length).toBeLessThan(0.26)
   })
