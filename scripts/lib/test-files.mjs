@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url'
 
 const root = fileURLToPath(new URL('../../', import.meta.url))
 
-const DRAWS_CASES = /fast-check|random-cases/
+const HAS_DEEP_CASES = /fast-check|random-cases|deep-repeats/
 /** The bounds of such tests are those of one garbage collector, so they do not move to a later Node. */
 const MEASURES_GARBAGE = /WeakRef|memoryUsage|expose[-_]gc/
 
@@ -35,16 +35,16 @@ const NEEDS_FRESH_SOURCES = [
  */
 const NEEDS_OLDEST_NODE = /scope|\/runtimes\/|\/packaging\/|sqlite\/drivers/
 
-/** @returns {string[]} the deep test files, and the quick ones that draw more random cases in the deep run */
+/** @returns {string[]} the deep test files, and the quick ones that have more random cases or repeats in the deep run */
 export function filesOfDeepRun() {
   const paths = sourcesIn('')
   const helpers = paths
-    .filter((path) => /\/(test-support|kit)\//.test(path) && DRAWS_CASES.test(textOf(path)))
+    .filter((path) => /\/(test-support|kit)\//.test(path) && HAS_DEEP_CASES.test(textOf(path)))
     .map((path) => `/${basename(path, '.ts')}.js`)
   /** @type {(text: string) => boolean} */
-  const drawsCases = (text) => DRAWS_CASES.test(text) || helpers.some((helper) => text.includes(helper))
+  const hasDeepCases = (text) => HAS_DEEP_CASES.test(text) || helpers.some((helper) => text.includes(helper))
   return paths.filter(
-    (path) => path.endsWith('.deep.test.ts') || (path.endsWith('.test.ts') && drawsCases(textOf(path))),
+    (path) => path.endsWith('.deep.test.ts') || (path.endsWith('.test.ts') && hasDeepCases(textOf(path))),
   )
 }
 

@@ -5,6 +5,7 @@
 
 import type { Cache } from '@mtaio/core'
 import { describe, expect, it } from 'vitest'
+import { deepRepeats } from '#kit/deep-repeats.js'
 import { delayCommands, interceptCommands, recordCommands, rejectCommands } from '#kit/simulated/commands.js'
 import { queuedWrites } from '#kit/simulated/queued-writes.js'
 import {
@@ -64,7 +65,7 @@ const DROPS: [string, string[], (client: SimulatedClient) => Promise<void>][] = 
   ['clear', [], (client) => drop(client, client.cache.namespace('n').clear())],
 ]
 
-describe.each([ONE_SERVER, TWO_REPLICAS, REDIS_CLUSTER])('on $name', (deployment) => {
+describe.each([TWO_REPLICAS, REDIS_CLUSTER, ...deepRepeats(ONE_SERVER)])('on $name', (deployment) => {
   it.each(DROPS)('a dropped %s removes the stale entry, and keeps %j', (_, kept, dropWrite) =>
     inScenario(deployment, async ({ testbed, client, cache, newClient, recover, events }) => {
       await fill(cache)

@@ -1,11 +1,12 @@
 /** Background work finishes even if a round trip takes much of `operationTimeout`. */
 import { CacheConnectionError } from '@mtaio/exceptions'
 import { describe, expect, it } from 'vitest'
+import { deepRepeats } from '#kit/deep-repeats.js'
 import { inVirtualTime, type Testbed } from '#kit/simulated/virtual-time.js'
 
 describe.each([
   { timeout: 50, roundTrip: 5 },
-  { timeout: 250, roundTrip: 45 },
+  ...deepRepeats({ timeout: 250, roundTrip: 45 }),
   { timeout: 250, roundTrip: 150 },
   { timeout: 2000, roundTrip: 400 },
 ])('with a timeout of $timeout ms and a constant round trip of $roundTrip ms', ({ timeout, roundTrip }) => {

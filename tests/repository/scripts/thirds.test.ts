@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import fc from 'fast-check'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
+import { filesOfDeepRun } from '../../../scripts/lib/test-files.mjs'
 import { casesOfThird, commitIn, thirdOfDeepRun } from '../../../scripts/lib/thirds.mjs'
 
 const THIRDS = [1, 2, 3]
@@ -55,6 +56,18 @@ describe('splitting random test cases into thirds', () => {
     const drawn: number[][] = []
     for (const third of THIRDS) drawn.push((await kitWith(third)).drawnCases(8))
     expect(drawn.map((each) => each.join())).toEqual(['0,1', '2,3,4', '5,6,7'])
+  })
+
+  it('runs the deep repeats in every third and with MTAIO_CASES, but not in the quick run', async () => {
+    const repeatsWith = async (third: number | '', share = '') => {
+      await kitWith(third, share)
+      const { deepRepeats } = await import('#kit/deep-repeats.js')
+      return deepRepeats('repeat')
+    }
+    for (const third of THIRDS) expect(await repeatsWith(third)).toEqual(['repeat'])
+    expect(await repeatsWith('', '1')).toEqual(['repeat'])
+    expect(await repeatsWith('')).toEqual([])
+    expect(filesOfDeepRun()).toContain('tests/promises/outages/queued-removals.test.ts')
   })
 
   it('gives every third a case, even if there are fewer than three cases', () => {
