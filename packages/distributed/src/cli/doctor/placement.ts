@@ -53,5 +53,8 @@ export function judgePlacement({ apart, error }: Placement): CheckResult {
   }
   const which =
     apart.length === SAMPLES.length ? 'all writes fail' : `writes of keys such as ${apart.join(' and ')} fail`
-  return problem(`${which}: ${error.message}`, 'change the database hashing policy or the namespace option')
+  return problem(
+    `${which}: ${error.message}`,
+    'remove any braces from the namespace option, or create a new database for the cache',
+  )
 }
