@@ -10,8 +10,10 @@ const TURN = 'const turn = () => new Promise((resolve) => setImmediate(resolve))
 
 /** Runs a module in a new process, and returns the JSON that it prints. */
 async function run(code: string): Promise<unknown> {
-  const args = ['--input-type=module', '-e', TURN + code]
-  return JSON.parse((await promisify(execFile)(process.execPath, args, { cwd: root })).stdout)
+  const running = promisify(execFile)(process.execPath, ['--input-type=module'], { cwd: root })
+  // A bundle can exceed Linux's limit of 128 KiB for an argument.
+  running.child.stdin!.end(TURN + code)
+  return JSON.parse((await running).stdout)
 }
 
 it.each(['[esm, cjs]', '[cjs, esm]'])(
