@@ -261,16 +261,18 @@ describe.runIf(HAS_POSTGRES)('a query through cacheQueries', () => {
     const { warm, connect } = await openCached(database, { follower: { maxLag: '1h' } })
     await warm(NAME)
     const client = await connect()
+    // Check before the write, because a miss can be answered within one turn of the event loop.
+    for (let count = 0; count < 3; count++) {
+      const hasTurned = vi.fn()
+      setImmediate(hasTurned)
+      await client.query(NAME)
+      expect(hasTurned).toHaveBeenCalled()
+    }
     const renaming = database.query(RENAME)
     const began = Date.now()
     let name = 'Ada'
-    // Check only the first hits. After ten seconds, the connection queries its session state, which also yields to the
-    // event loop.
     for (let count = 0; name === 'Ada' && count < 1e6 && Date.now() - began < 60_000; count++) {
-      const hasTurned = vi.fn()
-      if (count < 3) setImmediate(hasTurned)
       name = (await client.query(NAME)).rows[0].name
-      if (count < 3) expect(hasTurned).toHaveBeenCalled()
     }
     await renaming
     expect(name).toBe('Augusta')

@@ -34,7 +34,7 @@ describe.runIf(requireRedis())('a cache on real servers', () => {
       ]),
     )
     expect(cache.errors.map(String)).toEqual([
-      expect.stringMatching(/cannot store 'row': .*Row.*(toJSON|plain|codec)/),
+      expect.stringMatching(/cannot store 'row': .*Row.*only the fields.*`classes: \{ Row \}`/),
       expect.stringMatching(/cannot store 'a': .*Row/),
     ])
     expect([await cache.has('row'), await cache.has('a'), await cache.get('b')]).toEqual([false, false, 2])
