@@ -14,6 +14,7 @@ export const COMMITS = {
   '1.9.0': '60e574e',
   '1.10.0': '55d4257',
   '1.11.0': 'f70810b',
+  '1.12.0': 'e667103',
 } as const
 
 export type ReleaseVersion = keyof typeof COMMITS
