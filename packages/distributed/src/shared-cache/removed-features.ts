@@ -9,7 +9,7 @@ export function removedError(what: string, wayOut: string): CacheConfigError {
 
 /** Warns once about a removed feature that can be ignored without affecting correctness. */
 export function warnIgnored(what: string, why: string): void {
-  warn(`ignored ${what}`, `${what} has no effect anymore: ${why}`)
+  warn(`ignored ${what}`, `${what} has no effect anymore: ${why}`, 'MTAIO_DEPRECATED')
 }
 
 /** Strips the options listed in `reasons`, and warns about each one that was set. */
