@@ -65,6 +65,11 @@ function itHasAnExample(code: string, setup?: string): void {
   })
 }
 
+const invalidateAllHover = prepareHover('invalidateAll(memoize(cache, async () => 1))')
+it('the hover of invalidateAll warns about the scan, and about other keys with the same prefix', () => {
+  expect(invalidateAllHover().text).toMatch(/keys that you set yourself.*scans a shared cache/s)
+})
+
 describe.each([
   'new TTLCache()',
   'createCache(url)',
@@ -77,6 +82,8 @@ describe.each([
     "cache.get('a')",
     "cache.set('a', 1)",
     "cache.getOrSet('a', () => 1)",
+    "cache.getOrSet('a', () => 1, '5m')",
+    "cache.getOrSetMany(['a'], () => ({ a: 1 }), '5m')",
     "cache.delete('a')",
     "cache.deleteByTag('a')",
     "cache.increment('a')",
