@@ -2,18 +2,12 @@
 
 import type { GetOrSetOptions, LoadMany } from '@mtaio/core'
 import { findNamespace } from '@mtaio/core/engine'
-import { cacheEvict, cachePut, withCache } from '@mtaio/decorators'
+import { cacheEvict, cachePut, invalidateAll, withCache } from '@mtaio/decorators'
 import { scopes } from '../../../packages/core/src/async/scope.js'
 import type { Call } from '../recording/call.js'
 import { isInOriginalsNamespace } from '../recording/call.js'
 import { CallerAborted, invalidationsOf, SCAN_BUDGETS, writeOf } from '../recording/recorded-client.js'
-import {
-  type LoadScript,
-  RecordedLoad,
-  recordGetOrSet,
-  type ScriptedLoad,
-  staleWindowOf,
-} from '../recording/recorded-load.js'
+import { type LoadScript, RecordedLoad, type ScriptedLoad, staleWindowOf } from '../recording/recorded-load.js'
 import type { CallStart } from '../recording/recorder.js'
 import type { Operation } from './plain-operations.js'
 import { type Actor, formOf, isValueOf, type Step, valueFor } from './step.js'
@@ -48,14 +42,18 @@ export const LOADING_OPERATIONS = {
 } satisfies Record<string, Operation>
 
 function getOrSet(actor: Actor, step: Step): Reads {
-  return recordGetOrSet(actor.client, step.key, scriptOf(actor, step), optionsOf(actor, step))
+  const { client } = actor
+  const options = optionsOf(actor, step)
+  return new RecordedLoad(client, [step.key], scriptOf(actor, step), options).run((load) =>
+    client.cache.getOrSet(step.key, load, ttlOrOptions(step, options)),
+  )
 }
 
 function getOrSetMany(actor: Actor, step: Step): Reads {
   const { client } = actor
   const options = optionsOf(actor, step)
   return new RecordedLoad(client, step.keys, scriptOf(actor, step), options).run((load) =>
-    client.cache.getOrSetMany(step.keys, manyOf(load), options),
+    client.cache.getOrSetMany(step.keys, manyOf(load), ttlOrOptions(step, options)),
   )
 }
 
@@ -111,6 +109,23 @@ function optionsOf(actor: Actor, step: Step): GetOrSetOptions {
   return step.leavesAfter === undefined ? step.loading : { ...step.loading, signal: signalOf(actor, step.leavesAfter) }
 }
 
+/** Whether the step uses a call's short form. This is independent of `variant`, so that every variant gets both. */
+function isShort({ number }: Step): boolean {
+  return number % 2 === 1
+}
+
+/** In the short form, replaces options that set at most a TTL with a string such as `'5s'`. */
+function ttlOrOptions(step: Step, options: GetOrSetOptions): string | GetOrSetOptions {
+  const { ttl, ...others } = options
+  if (!isShort(step) || Object.values(others).some(Boolean)) return options
+  // Like the cache's default, two days outlast the history.
+  return ttl === undefined ? '2d' : `${ttl}s`
+}
+
+function tagsOptionOf(step: Step, tags: readonly string[]): readonly string[] | (() => readonly string[]) {
+  return isShort(step) ? tags : () => tags
+}
+
 export function signalOf({ sleep }: Actor, abortsAfter: number): AbortSignal {
   const controller = new AbortController()
   void sleep(abortsAfter).then(() => controller.abort(new CallerAborted('the caller has left')))
@@ -133,7 +148,7 @@ function cachedFunction({ client }: Actor, step: Step, load?: ScriptedLoad, isUs
   const decorate = withCache(client.cache, {
     ...options,
     ...keyOptionsOf(step),
-    tags: tags && (() => tags),
+    tags: tags && tagsOptionOf(step, tags),
     when: () => isUsed,
     unless: (result) => load !== undefined && step.load.outcome === 'noStore' && isValueOf(step, result),
   })
@@ -152,7 +167,7 @@ function put(actor: Actor, step: Step): Promise<void> {
   const write = { ...writeOf(key, value, storing), staleFor }
   // Wrap the reader first, because `cachePut` uses the options of the matching `withCache` function in its process.
   cachedFunction(actor, step)
-  const save = cachePut(client.cache, { ...keyOptionsOf(step), ttl, tags: () => tags })
+  const save = cachePut(client.cache, { ...keyOptionsOf(step), ttl, tags: tagsOptionOf(step, tags) })
   const removal = removalOf(actor, step)
   // With `inheritTags`, the old entry's tags decide whether `cachePut` stores or deletes, and the history doesn't know
   // them. In an `originals` namespace, a failed call may therefore have been a write, which doesn't queue a delete.
@@ -170,8 +185,8 @@ function evict(actor: Actor, step: Step): Promise<void> {
   const [options, starts] = formOf<[object, CallStart[]]>(
     step,
     [keyOptionsOf(step), [keyRemoval]],
-    [{ tags: () => tags }, invalidationsOf(tags)],
-    [{ ...keyOptionsOf(step), tags: () => tags }, [keyRemoval, ...invalidationsOf(tags)]],
+    [{ tags: tagsOptionOf(step, tags) }, invalidationsOf(tags)],
+    [{ ...keyOptionsOf(step), tags: tagsOptionOf(step, tags) }, [keyRemoval, ...invalidationsOf(tags)]],
     [
       { namespace, all: true },
       [{ kind: 'clear', prefix: `${namespace}:`, affectsParents: client.traits.inheritsTags }],
@@ -180,7 +195,7 @@ function evict(actor: Actor, step: Step): Promise<void> {
   const remove = cacheEvict(client.cache, options)(async (_id: string) => undefined)
   return client.record(
     starts.map((start) => ({ ...start, isOrdered: false, budgets: SCAN_BUDGETS })),
-    () => remove(idOf(step)),
+    () => ('all' in options && isShort(step) ? invalidateAll(cachedFunction(actor, step)) : remove(idOf(step))),
   )
 }
 
