@@ -39,10 +39,10 @@ process.once('SIGTERM', async () => {
   server.keepAliveTimeout = 1
   // Abort stalled requests before the platform kills the process.
   setTimeout(() => server.closeAllConnections(), 8000).unref()
+  // An unreachable cache server can delay `beforeExit` for minutes. Handlers that outlast this timer
+  // can't invalidate (`CLOSED`), so keep both timers just below the kill deadline.
+  setTimeout(() => cache.close(), 9000).unref()
   await new Promise((resolve) => server.close(resolve))
   // This event fires once the remaining handlers have finished.
   process.once('beforeExit', () => cache.close())
-  // Connecting to an unreachable cache server can delay `beforeExit` for minutes, so limit the wait.
-  // Handlers that outlast this timer can't invalidate (`CLOSED`), so set it just below the platform's kill deadline.
-  setTimeout(() => cache.close(), 8000).unref()
 })

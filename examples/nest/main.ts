@@ -127,13 +127,13 @@ process.once('SIGTERM', async () => {
   server.keepAliveTimeout = 1
   // Abort stalled requests before the platform kills the process.
   setTimeout(() => server.closeAllConnections(), 8000).unref()
+  // An unreachable cache server can delay `beforeExit` for minutes. Handlers that outlast this timer
+  // can't invalidate (`CLOSED`), so keep both timers just below the kill deadline.
+  setTimeout(() => cache.close(), 9000).unref()
   // Close the cache last, so that a write whose client has left can still invalidate it. This event fires once the
   // remaining handlers have finished.
   process.once('beforeExit', () => cache.close())
   await app.close()
   await app.get<Follower>('FOLLOWER').close()
   await closeDatabase(app.get<Database>('DATABASE'))
-  // Connecting to an unreachable cache server can delay `beforeExit` for minutes, so limit the wait.
-  // Handlers that outlast this timer can't invalidate (`CLOSED`), so set it just below the platform's kill deadline.
-  setTimeout(() => cache.close(), 8000).unref()
 })

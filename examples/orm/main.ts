@@ -92,11 +92,11 @@ process.once('SIGTERM', async () => {
   server.prependListener('request', (_request, response) => response.setHeader('Connection', 'close'))
   server.keepAliveTimeout = 1
   setTimeout(() => server.closeAllConnections(), 8000).unref()
+  // An unreachable cache server can delay `beforeExit` for minutes. Handlers that outlast this timer
+  // can't invalidate (`CLOSED`), so keep both timers just below the kill deadline.
+  setTimeout(() => cache.close(), 9000).unref()
   await new Promise((resolve) => server.close(resolve))
   // Close the cache last, because a handler whose client has left may still be writing.
   process.once('beforeExit', () => cache.close())
   await database.destroy()
-  // Connecting to an unreachable cache server can delay `beforeExit` for minutes, so limit the wait.
-  // Handlers that outlast this timer can't invalidate (`CLOSED`), so set it just below the platform's kill deadline.
-  setTimeout(() => cache.close(), 8000).unref()
 })

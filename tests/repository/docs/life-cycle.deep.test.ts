@@ -4,12 +4,17 @@ import { Agent, createServer, get, type IncomingMessage, type ServerResponse } f
 import type { AddressInfo } from 'node:net'
 import { text } from 'node:stream/consumers'
 import type { Cache } from '@mtaio/core'
+import { ManualClock } from '@mtaio/core/testing'
 import { memoize } from '@mtaio/decorators'
 import { createCache } from '@mtaio/distributed'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { KINDS, sharedCaches } from '../../integrations/adapters/shared-cache.js'
 import { blockWith, evaluate } from './printed.js'
 import { spanWith } from './run-recipe.js'
+
+const DRAIN_MS = 8000
+/** Docker kills a process ten seconds after SIGTERM. */
+const BEFORE_KILL_MS = 9500
 
 const caches = sharedCaches()
 
@@ -32,7 +37,7 @@ it.runIf(KINDS.includes('Redis')).each([
 )
 
 describe.each(KINDS)('graceful shutdown with %s', (kind) => {
-  /** Starts a server that has one keep-alive client. The recipe's deadline only passes when the test says so. */
+  /** Starts a server that has one keep-alive client. The recipe's timers run on `clock`. */
   async function start({ hasAbandonedHandler = false } = {}) {
     const [cache] = await caches.open(kind)
     // Servers behind a load balancer keep idle connections open for a long time.
@@ -42,7 +47,11 @@ describe.each(KINDS)('graceful shutdown with %s', (kind) => {
     const { port } = server.address() as AddressInfo
     const agent = new Agent({ keepAlive: true, maxSockets: 1 })
     const process = new EventEmitter()
-    const setTimeout = vi.fn((_callback: () => void) => ({ unref() {} }))
+    const clock = new ManualClock()
+    const setTimeout = (callback: () => void, delay: number) => {
+      clock.setTimer(callback, delay)
+      return { unref() {} }
+    }
     // Only a running handler delays `beforeExit` here. shutdown.deep.test.ts covers a real process and pool.
     const pool = { end: vi.fn(async () => hasAbandonedHandler || process.emit('beforeExit')) }
     await evaluate(blockWith('production.md', 'SIGTERM'), { process, server, cache, pool, setTimeout })
@@ -59,7 +68,7 @@ describe.each(KINDS)('graceful shutdown with %s', (kind) => {
       request,
       inFlight: { body, response },
       terminate: () => process.emit('SIGTERM'),
-      passDeadline: () => setTimeout.mock.lastCall?.[0](),
+      clock,
       expectClosed: () => vi.waitFor(() => expect(cache.get('key')).rejects.toThrow('closed'), 15_000),
     }
   }
@@ -74,14 +83,27 @@ describe.each(KINDS)('graceful shutdown with %s', (kind) => {
   })
 
   it('lets a handler whose client has left invalidate until the final timer, as documented', async () => {
-    const { cache, pool, inFlight, terminate, passDeadline } = await start({ hasAbandonedHandler: true })
+    const { cache, pool, inFlight, terminate, clock } = await start({ hasAbandonedHandler: true })
     await cache.set('key', 'value')
     inFlight.response.destroy()
     await expect(inFlight.body).rejects.toThrow()
     terminate()
     await vi.waitFor(() => expect(pool.end).toHaveResolved(), 15_000)
+    clock.advance(DRAIN_MS)
     expect(await cache.delete('key')).toBe(true)
-    await passDeadline()
+    clock.advance(BEFORE_KILL_MS - DRAIN_MS)
+    await expect(cache.delete('key')).rejects.toMatchObject({ code: 'CLOSED' })
+  })
+
+  it('closes the cache before the kill deadline although a stream delays the server', async () => {
+    const { cache, pool, inFlight, terminate, clock } = await start({ hasAbandonedHandler: true })
+    inFlight.response.write('data: first\n\n')
+    terminate()
+    clock.advance(DRAIN_MS)
+    await expect(inFlight.body).rejects.toThrow()
+    await vi.waitFor(() => expect(pool.end).toHaveResolved(), 15_000)
+    await cache.delete('key')
+    clock.advance(BEFORE_KILL_MS - DRAIN_MS)
     await expect(cache.delete('key')).rejects.toMatchObject({ code: 'CLOSED' })
   })
 
@@ -106,11 +128,11 @@ describe.each(KINDS)('graceful shutdown with %s', (kind) => {
   })
 
   it('aborts an endless response at the deadline', async () => {
-    const { inFlight, terminate, passDeadline, expectClosed } = await start()
+    const { inFlight, terminate, clock, expectClosed } = await start()
     inFlight.response.write('data: first\n\n')
     const outcome = inFlight.body.catch(({ code }) => code)
     terminate()
-    passDeadline()
+    clock.advance(DRAIN_MS)
     await expectClosed()
     expect(await outcome).toBe('ECONNRESET')
   })
