@@ -46,7 +46,9 @@ describe('two minified builds', () => {
     const [before, after] = builds.map((build) => build.start(client(), 'A'))
     await before.byFunction('7')
     expect(await after.byFunction.invalidate('7')).toBe(true)
-    expect(warned.mock.calls).toEqual([[expect.stringMatching(/looks minified.*Pass `namespace`/), expect.anything()]])
+    expect(warned.mock.calls).toEqual([
+      [expect.stringMatching(/looks minified.*Pass `namespace`/), 'MTAIOWarning', 'MTAIO_NEEDS_NAMESPACE'],
+    ])
     expect(await after.byNamespace('7')).toBe(await before.byNamespace('7'))
   })
 })
