@@ -10,7 +10,8 @@ import type { Connection } from '../connection.js'
 import { namespaceHint } from '../entries/namespace-hint.js'
 import { OpenFile } from '../store/file.js'
 import { formatByteSize, formatCount, formatDuration } from '../units.js'
-import { adviceToClear, type CheckResult, type Finding, findingsOf, note, ok, problem, warning } from './finding.js'
+import { adviceToClear } from './advice.js'
+import { type CheckResult, type Finding, findingsOf, note, ok, problem, warning } from './finding.js'
 
 /** Network file systems, keyed by the type number that statfs(2) returns on Linux. */
 const NETWORK_FILE_SYSTEMS: Readonly<Record<number, string>> = {
@@ -33,7 +34,7 @@ export async function checkFile(connection: Connection): Promise<Finding[]> {
   try {
     store = new OpenFile(connection, 'read')
     const { operationTimeout } = store.client.options
-    const findings = store.read((database) => checkDatabase(database, operationTimeout, connection.options.namespace))
+    const findings = store.read((database) => checkDatabase(database, operationTimeout, connection))
     const hasEntries = (await store.findNamespaces()).paths.some((path) => `${path}/`.startsWith(`${connection.path}/`))
     const hint = hasEntries ? undefined : await namespaceHint(store, connection)
     if (hint === undefined) return findings
@@ -52,7 +53,7 @@ export async function checkFile(connection: Connection): Promise<Finding[]> {
   }
 }
 
-function checkDatabase(database: Database, timeout: number, root: string): Finding[] {
+function checkDatabase(database: Database, timeout: number, connection: Connection): Finding[] {
   const path = realpathSync(database.path)
   const entries = formatCount(database.number('SELECT count(*) FROM entries')!, 'entry', 'entries')
   const fileSystem = process.platform === 'linux' ? NETWORK_FILE_SYSTEMS[statfsSync(path).type >>> 0] : undefined
@@ -66,7 +67,7 @@ function checkDatabase(database: Database, timeout: number, root: string): Findi
     ...findingsOf('latency', permissions.level === 'problem' ? [] : [judgeLock(path, timeout)]),
     ...findingsOf('rights', [permissions]),
     ...findingsOf('memory', judgeSpace(path)),
-    ...findingsOf('clocks', [judgeClock(database, root)]),
+    ...findingsOf('clocks', [judgeClock(database, connection)]),
     ...findingsOf('formats', [
       judgePages(database),
       ...judgeSqlite(database.sql('SELECT sqlite_version()').get<[string]>()![0]),
@@ -126,11 +127,11 @@ function judgeSpace(path: string): CheckResult[] {
   return results
 }
 
-function judgeClock(database: Database, root: string): CheckResult {
+function judgeClock(database: Database, connection: Connection): CheckResult {
   const ahead = (database.number('SELECT max(written_at) FROM entries') ?? 0) - Date.now()
   if (ahead < MAX_CLOCK_STEP) return ok('no entries have a timestamp in the future')
   const message = `entries were written up to ${formatDuration(ahead / 1000)} in the future: the clock was set back, so they expire that much later`
-  return warning(message, `correct the clock, and ${adviceToClear(root)}`)
+  return warning(message, `correct the clock, and ${adviceToClear(connection)}`)
 }
 
 function judgePages(database: Database): CheckResult {

@@ -2,8 +2,8 @@
 import { CacheError } from '@mtaio/exceptions'
 import { Entries } from '../../shared-cache/entries.js'
 import { reportOn } from '../../shared-cache/explain/explain.js'
+import { shellWord } from '../shell.js'
 import type { OpenStore } from '../store/open-store.js'
-import { quote } from '../terminal.js'
 
 /** Returns the key that `memoize` uses if the text after the last colon lists arguments other than a single string. */
 export function memoizedKeyOf(key: string): string | undefined {
@@ -23,7 +23,7 @@ export async function memoizedKeyHint(
     const options = { withValue: false, withReplicas: false }
     const { state } = await reportOn(new Entries(client, names), memoized, options, client.optionalCall({}, 1))
     if (state !== 'live' && state !== 'stale') return undefined
-    return `did you mean ${quote(memoized)}? Memoized functions put non-string arguments in parentheses`
+    return `did you mean ${shellWord(memoized)}? Memoized functions put non-string arguments in parentheses`
   } catch (error) {
     // The other key may be too long, or on a server that's down. That must not fail the command.
     if (error instanceof CacheError) return undefined
