@@ -117,20 +117,20 @@ describe.each(KINDS)('with %s', (kind) => {
     await expect(read.mock.results[0]!.value).rejects.toMatchObject({ key: expect.stringContaining('key=SECRET') })
   })
 
-  it("a literal on another client invalidates a call with GraphQL's arguments or input object", async () => {
+  it("a literal on another client invalidates a call with GraphQL's arguments and input object", async () => {
     const [cache, writersCache] = await caches.open(kind)
     const schema = buildSchema('input Where { id: ID } type Query { title(id: ID, where: Where): String }')
     let title = 'Old'
     const query = async (_args: object): Promise<string> => title
     const find = memoize(cache, query, { namespace })
-    const rootValue = { title: (args: { where?: object }) => find(args.where ?? args) }
-    const source = '{ flat: title(id: 7), input: title(where: { id: 9 }), other: title(id: 8) }'
+    const rootValue = { title: (args: object) => find(args) }
+    const source = '{ flat: title(id: 7), nested: title(where: { id: 7 }), other: title(id: 8) }'
     await graphql({ schema, source, rootValue })
 
     title = 'New'
     const { invalidate } = memoize(writersCache, query, { namespace })
     await invalidate({ id: '7' })
-    await invalidate({ id: '9' })
-    expect(await graphql({ schema, source, rootValue })).toEqual({ data: { flat: 'New', input: 'New', other: 'Old' } })
+    await invalidate({ where: { id: '7' } })
+    expect(await graphql({ schema, source, rootValue })).toEqual({ data: { flat: 'New', nested: 'New', other: 'Old' } })
   })
 })
