@@ -60,14 +60,14 @@ export function emptyProject(): string {
 
 const programIn = (scope: Scope): string => `
 import { TTLCache } from '${scope}/core'
-import { withCache } from '${scope}/decorators'
+import { invalidateAll, withCache } from '${scope}/decorators'
 import { DistributedCache } from '${scope}/distributed'
 import { CacheNode } from '${scope}/distributed/node'
 import { CacheKeyError } from '${scope}/exceptions'
 
 async function main() {
   const local = new TTLCache<string>({ maxSize: 10 })
-  await local.set('user:1', 'Ada')
+  await local.getOrSet('user:1', () => 'Ada', '1h')
   // @ts-expect-error With types that are \`any\`, this comment is an error.
   const wrong: number | undefined = await local.get('user:1')
 
@@ -75,8 +75,10 @@ async function main() {
   for (const node of nodes) await node.start()
   const shared = new DistributedCache<{ calls: number }>({ nodes: nodes.map((node) => node.address), operationTimeout: 60 })
   let calls = 0
-  const count = withCache(shared, { namespace: 'count' })(async () => ({ calls: ++calls }))
+  const count = withCache(shared, { namespace: 'count', tags: ['counts'] })(async () => ({ calls: ++calls }))
   const results = [await count(), await count()]
+  await invalidateAll(count)
+  results.push(await count())
   const isKeyError = await shared.getOrThrow('absent').catch((error) => error instanceof CacheKeyError)
 
   console.log(JSON.stringify([wrong, results, isKeyError]))
@@ -100,7 +102,7 @@ export async function expectProgramToRun(project: string, scope: Scope): Promise
   for (const file of ['main.mjs', 'main.cjs']) {
     expect(JSON.parse(await run(folder, process.execPath, file)), file).toEqual([
       'Ada',
-      [{ calls: 1 }, { calls: 1 }],
+      [{ calls: 1 }, { calls: 1 }, { calls: 2 }],
       true,
     ])
   }
