@@ -5,7 +5,7 @@
  */
 import type { Cache } from '@mtaio/core'
 import { findNamespace, scopes, tagsOfPart } from '@mtaio/core/engine'
-import { takeAllSteps } from './steps.js'
+import { takeAllSteps } from './deletions.js'
 
 export function inheritsTags(cache: Cache): boolean {
   return scopes.inheritsTags && findNamespace(cache)?.shared.inheritsTags === true
