@@ -84,7 +84,8 @@ async function startHono({ read, write }: Routes): Promise<Send> {
     await next()
     c.header('set-cookie', c.req.header('cookie'), { append: true })
   })
-  app.get('/posts/:id', async (c) => c.json(await read(c.req.param())))
+  // In Hono 5, the query has no prototype, but the parameters do.
+  app.get('/posts/:id', async (c) => c.json(await read(Object.assign(c.req.query(), c.req.param()))))
   app.post('/posts/:id', async (c) => {
     await write?.(c.req.param())
     return c.body(null)
