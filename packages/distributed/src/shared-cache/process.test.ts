@@ -55,7 +55,7 @@ it("clearing a namespace warns if it's unused and named like the key prefix of a
   for (const namespace of ['used', 'unused']) await withCache(cache, { namespace })(async () => namespace)()
   await cache.namespace('used').get('key')
   for (const name of ['used', 'unused']) await cache.namespace(name).clear()
-  expect(warnings).toEqual([expect.stringContaining("deleteByPrefix('unused:')")])
+  expect(warnings).toEqual([expect.stringContaining("namespace('unused').clear() does not remove")])
 })
 
 it("two builds of a function warn if they keep replacing each other's results, but not after one deployment", () =>
