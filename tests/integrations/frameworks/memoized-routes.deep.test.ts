@@ -2,6 +2,7 @@
 import type { Cache } from '@mtaio/core'
 import { cacheEvict, memoize } from '@mtaio/decorators'
 import { buildSchema, graphql } from 'graphql'
+import { data } from 'react-router'
 import { beforeEach, describe, expect, it, vi } from 'vitest'
 import { KINDS, sharedCaches } from '../adapters/shared-cache.js'
 import { FRAMEWORKS, type Framework, type Params, type Routes, type Send, startFastify } from './route-frameworks.js'
@@ -102,6 +103,16 @@ describe.each(KINDS)('with %s', (kind) => {
       expect(await visit(reader, VISITORS)).toEqual(await visit(uncached, VISITORS))
       expect(await visit(reader, VISITORS, '/posts/8')).toEqual(otherPost)
     })
+  })
+
+  it.each([
+    ['gives each visitor their own', { 'set-cookie': 'flash=gone' }, 5],
+    ['shares', undefined, 1],
+  ])('%s thrown data() from React Router if its headers are %j', async (_, headers, count) => {
+    const [cache] = await caches.open(kind)
+    const query = () => Promise.reject(data('Gone', { status: 404, ...(headers && { headers }) }))
+    const find = memoize(cache, query, { namespace, errorTtl: '1h' })
+    expect(new Set(await Promise.all(VISITORS.map(() => find().catch((thrown) => thrown)))).size).toBe(count)
   })
 
   it("Fastify's response to a timeout names the function, but not the API key in its argument", async () => {

@@ -78,12 +78,25 @@ describe.each(BACKENDS)('in %s', (_, urlOf) => {
     expect(load).toHaveBeenCalledOnce()
   })
 
+  it.each([
+    ['value', () => Promise.resolve('page')],
+    ['error', () => Promise.reject(new Error('down'))],
+  ])('shares and caches the %s that follows a redirect, despite errorTtl', async (_, next) => {
+    const { cache } = await open({ loading: { errorTtl: '1h' } })
+    await expect(cache.getOrSet('page', () => Promise.reject(redirect()))).rejects.toBeInstanceOf(Response)
+    const load = vi.fn(next)
+    await visit(() => cache.getOrSet('page', load))
+    await visit(() => cache.getOrSet('page', load))
+    expect(load).toHaveBeenCalledOnce()
+  })
+
   it('serves a stale value to all visitors after one load', async () => {
     const { cache } = await open({ loading: { staleIfError: '1h', errorTtl: '1h' } })
     await cache.getOrSet('page', () => 'old')
     await cache.expire('page')
     const load = vi.fn(() => Promise.reject(new Response('down', { status: 503 })))
-    expect(await visit(() => cache.getOrSet('page', load))).toEqual(Array(5).fill('old'))
+    const call = () => cache.getOrSet('page', load)
+    expect([...(await visit(call)), ...(await visit(call))]).toEqual(Array(10).fill('old'))
     expect(load).toHaveBeenCalledOnce()
   })
 
