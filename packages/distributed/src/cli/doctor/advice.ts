@@ -9,8 +9,8 @@ import { shellOption, shellWord } from '../shell.js'
  */
 export function adviceToRun(command: string, connection: Connection): string {
   const { nodes, namespace } = connection.options
-  const run = (...address: string[]): string =>
-    ['run mtaio', command, ...address, shellOption('namespace', namespace), ...connection.transportArguments].join(' ')
+  const run = (address: string): string =>
+    ['run mtaio', command, address, shellOption('namespace', namespace), ...connection.transportArguments].join(' ')
   if (connection.isFile) return run(shellOption('file', nodes))
 
   const given = splitNodeList(nodes)
@@ -18,7 +18,6 @@ export function adviceToRun(command: string, connection: Connection): string {
   const url = shellOption('url', shown.join(','))
   const hasPassword = shown.some((node, i) => node !== given[i])
   if (!hasPassword) return run(url)
-  if (connection.isAddressFromEnvironment) return `with the same MTAIO_URL, ${run()}`
   return `with the password in MTAIO_PASSWORD or added to the address, ${run(url)}`
 }
 
