@@ -1,6 +1,6 @@
 /** Memoized functions warn about shared results only if they can get each other's, which a test suite's can't. */
 import type { Cache } from '@mtaio/core'
-import { memoize, withCache } from '@mtaio/decorators'
+import { invalidateAll, memoize, withCache } from '@mtaio/decorators'
 import { createCache } from '@mtaio/distributed'
 import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { BACKENDS } from '#kit/clients/backends.js'
@@ -79,6 +79,19 @@ describe.each(BACKENDS.filter(([name]) => name !== 'SQLite'))('in %s', (_, urlOf
       expect([await Promise.all(reads.map((read) => read())), warnings]).toEqual([['Ada', 'Bob'], []])
     })
   })
+})
+
+it('instances are quiet if invalidateAll runs between their calls', async () => {
+  const cache = createCache('memory:')
+  class Account {
+    constructor(readonly user: string) {}
+    me = memoize(cache, async () => this.user, { namespace: 'reset' })
+  }
+  const [ada, bob] = [new Account('Ada'), new Account('Bob')]
+  await ada.me()
+  await invalidateAll(ada.me)
+  expect([await bob.me(), warnings]).toEqual(['Bob', []])
+  expect([await ada.me(), warnings.length]).toEqual(['Bob', 1])
 })
 
 it('two services share the results of functions with one name only if their code is the same', async () => {
