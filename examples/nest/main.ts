@@ -56,6 +56,7 @@ class UserService {
   @withCache((self: UserService) => self.cache, {
     namespace: 'UserService.find',
     ttl: '1h',
+    timeout: '10s',
     tags(id) {
       return this.follower.rows('mtaio_nest.users', { id })
     },

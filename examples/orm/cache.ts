@@ -6,6 +6,8 @@ import { Product, Seller } from './entities.js'
 export const cache = createCache(process.env.CACHE_URL, {
   namespace: 'mtaio-shop',
   defaultTtl: '10m',
+  // Without a timeout, one hung query would block its key for good.
+  loading: { timeout: '10s' },
   // Visitors can request any ID, and missing products are cached too. On Redis, set `maxmemory` instead.
   // A SQLite file keeps its default limit, because a lower one would also evict other caches' entries.
   maxBytes: process.env.CACHE_URL ? undefined : '64mb',

@@ -2,7 +2,7 @@
 import type { AddressInfo } from 'node:net'
 import express, { type NextFunction, type Request, type Response } from 'express'
 import { cache } from './cache.js'
-import { counts, database, isNew } from './database.js'
+import { counts, isNew } from './database.js'
 import { amountOf, BadRequest, integerOf, pricesOf, textOf } from './input.js'
 import * as shop from './shop.js'
 
@@ -98,5 +98,4 @@ process.once('SIGTERM', async () => {
   await new Promise((resolve) => server.close(resolve))
   // Close the cache last, because a handler whose client has left may still be writing.
   process.once('beforeExit', () => cache.close())
-  await database.destroy()
 })
