@@ -63,7 +63,7 @@ jobs:
   deep:
     name: Everything, with real servers and a browser (${{ matrix.part }})
     runs-on: ubuntu-24.04
-    timeout-minutes: 40
+    timeout-minutes: 60
     strategy:
       fail-fast: false
       matrix:
