@@ -16,6 +16,7 @@ export const COMMITS = {
   '1.11.0': 'f70810b',
   '1.12.0': 'e667103',
   '1.13.0': '347847c',
+  '1.14.0': '97ca42c',
 } as const
 
 export type ReleaseVersion = keyof typeof COMMITS
