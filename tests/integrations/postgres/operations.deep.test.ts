@@ -5,6 +5,7 @@
 import { postgresSetup } from '@mtaio/core/postgres'
 import { describe, expect, it } from 'vitest'
 import { findPostgresMajor, requirePostgresMajor, startPostgres } from '#kit/servers/postgres-server.js'
+import { spanWith } from '../../repository/docs/run-recipe.js'
 import {
   ALL_FOLLOWED,
   ALL_POSTS,
@@ -174,8 +175,7 @@ describe.runIf(HAS_POSTGRES)('with logical replication', () => {
   const TABLES = { notes: ['id'] }
   const PRUNED_ROWS = 50
 
-  /** Subscribes to a publication, and then runs the SQL on the publisher. */
-  async function replicate(publication: string, subscriberPrograms?: string) {
+  async function subscribe(publication: string, subscriberPrograms?: string) {
     const publisher = await startPostgres({ settings: { wal_level: 'logical' } })
     const source = await openDatabase(publisher, 'create table notes (id integer primary key)', {})
     const settings = { wal_retrieve_retry_interval: '100ms' }
@@ -185,6 +185,12 @@ describe.runIf(HAS_POSTGRES)('with logical replication', () => {
     await subscriber.asSuperuser(
       `create subscription copy connection '${publisher.url(source.name)}' publication published`,
     )
+    return { publisher, source, subscriber }
+  }
+
+  /** Subscribes to a publication, and then runs the SQL on the publisher. */
+  async function replicate(publication: string, subscriberPrograms?: string) {
+    const { source, subscriber } = await subscribe(publication, subscriberPrograms)
     const client = await openPool(source.url, 1).connect()
     const warnings: any[] = []
     client.on('notice', (notice: unknown) => warnings.push(notice))
@@ -210,6 +216,20 @@ describe.runIf(HAS_POSTGRES)('with logical replication', () => {
     const { source, subscriber, warnings } = await replicate('table notes')
     await writeAndPrune(source, subscriber)
     expect([warnings, await subscriber.value("select to_regnamespace('mtaio')")]).toEqual([[], null])
+  })
+
+  it('replacing the publication as documented replicates the writes between its statements', async () => {
+    const { publisher, source, subscriber } = await subscribe('all tables')
+    await eventually(() => subscriber.value('select srsubstate from pg_subscription_rel')).toBe('r')
+    const administrator = openPool(publisher.url(source.name), 1)
+    const statements = spanWith('postgres-reference.md', 'drop publication').replaceAll(' app', ' published').split(';')
+    for (const [id, statement] of statements.entries()) {
+      await administrator.query(statement)
+      await source.query('insert into notes values ($1)', [id])
+    }
+    await source.query(postgresSetup(TABLES))
+    await source.query('insert into notes values (-1)')
+    await eventually(() => subscriber.value('select count(*)::integer from notes')).toBe(statements.length + 1)
   })
 
   it('the remedy for FOR ALL TABLES resumes an older subscriber, without sending it the change log', async () => {

@@ -1,5 +1,6 @@
 /** Checks that each framework example starts with one command and responds to requests. */
 import { existsSync } from 'node:fs'
+import { request } from 'node:http'
 import { fileURLToPath } from 'node:url'
 import { expect, it, onTestFinished } from 'vitest'
 import { dropPackets, SHORT_BACKLOG } from '#kit/faults/dropped-packets.js'
@@ -7,6 +8,7 @@ import { requirePostgres, startPostgres } from '#kit/servers/postgres-server.js'
 import { startRedisServer } from '#kit/servers/redis-server.js'
 import { KINDS, startDistantRedis } from '../../integrations/adapters/shared-cache.js'
 import { keepBusy, startServer } from '../../integrations/frameworks/server.js'
+import { eventually, openDatabase } from '../../integrations/postgres/database.js'
 
 const root = fileURLToPath(new URL('../../..', import.meta.url))
 
@@ -98,5 +100,34 @@ it.runIf(KINDS.includes('Redis') && requirePostgres()).each([
     await dropPackets(unreachable)
     expect((await fetch((await third.url) + path)).status).toBe(status)
     expect(await third.terminate()).toBe(0)
+  },
+)
+
+it.runIf(requirePostgres())(
+  'the NestJS example times out a hung read, but finishes slow and queued writes at shutdown',
+  async () => {
+    if (!existsSync(`${root}examples/nest/dist/main.js`)) await start('nest')
+    const database = await openDatabase(await startPostgres(), '', {})
+    const env = { ...process.env, PORT: '0', DATABASE_URL: database.url }
+    const server = startServer(process.execPath, ['examples/nest/dist/main.js'], { cwd: root, env })
+    onTestFinished(server.stop)
+    const url = await server.url
+    await database.query("insert into mtaio_nest.users select id, 'Spare' from generate_series(100, 139) id")
+
+    const lock = await database.begin('lock table mtaio_nest.users')
+    const clients = new AbortController()
+    for (let id = 100; id < 140; id++) {
+      request(`${url}/users/${id}`, { method: 'DELETE', signal: clients.signal })
+        .on('error', () => {})
+        .end()
+    }
+    expect((await fetch(`${url}/users/7`, { signal: AbortSignal.timeout(40_000) })).status).toBe(500)
+
+    clients.abort()
+    const exit = server.terminate()
+    await eventually(() => fetch(url).catch(() => 'closed')).toBe('closed')
+    await lock('rollback')
+    expect(await exit).toBe(0)
+    expect(await database.value("select count(*)::int from mtaio_nest.users where name = 'Spare'")).toBe(0)
   },
 )
