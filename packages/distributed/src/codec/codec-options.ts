@@ -60,7 +60,7 @@ export interface CodecOptions {
    */
   classes?: Classes | undefined
   /**
-   * Compresses values of 1 KiB or more, off the main thread. Clients can read compressed values without this option.
+   * Compresses values of 1 KiB or more. Clients can read compressed values without this option.
    * @defaultValue false
    */
   compression?: boolean | undefined
