@@ -1,4 +1,4 @@
-import { TTLCache } from '@mtaio/core'
+import { type Cache, TTLCache } from '@mtaio/core'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { inVirtualTime } from '#kit/simulated/virtual-time.js'
 import { Process } from '../../../simulation/src/deployments/process.js'
@@ -13,7 +13,7 @@ it.each(rows)("`jitter` doesn't postpone a refresh that's due early in the TTL (
   inVirtualTime({ servers: 1 }, async (testbed) => {
     const random = vi.spyOn(Math, 'random').mockReturnValue(0.5)
     onTestFinished(() => random.mockRestore())
-    const cache =
+    const cache: Cache =
       backend === 'memory'
         ? new TTLCache({ clock: new Process(testbed.time).clock, loading })
         : testbed.client('app', { loading, nearCache: backend !== 'Redis' }).cache
