@@ -1,0 +1,123 @@
+/**
+ * Stops `getOrSet` from keeping a congested link full.
+ *
+ * Normally, its read times out after a quarter of the timeout. The loader then starts, and if that's slow too, the call
+ * reads again. This gets past a dead connection. But a congested server sends both replies, so a link that's normally
+ * half full would never catch up.
+ *
+ * Once congestion has made a call read twice, later calls therefore read once, with the whole timeout. They still start
+ * their loaders after a quarter of it, and the *late read* stays in flight in place of the second one. This costs extra
+ * timers and promises, and notices a dead connection later, so it ends soon after the server has caught up.
+ */
+import type { Clock } from '@mtaio/core'
+import { CacheConnectionError, CacheTimeoutError } from '@mtaio/exceptions'
+import { realSetImmediate } from '../../event-loop.js'
+import { aboutMs, LIMIT_ADVICE } from '../../store/timeouts.js'
+
+/** How long a store counts as congested after the last sign of it, in milliseconds. */
+const CONGESTED_FOR = 2000
+
+/** Reads a key. It must call `onReply` before decoding, because slow decompression or validation isn't congestion. */
+export type Read<Found> = (onReply: () => void) => Promise<Found>
+
+/** A read that a call has continued without. */
+export interface FailedRead<Found> {
+  readonly error: unknown
+  /** The late read, if there is one. It's removed once a new read would be more useful. */
+  late?: Promise<Found> | undefined
+}
+
+/** One client's view of whether its store is congested. */
+export class Congestion {
+  /** The timeout that revealed the congestion, or `undefined` if it's over. */
+  #cause: CacheTimeoutError | undefined
+  #endsAt = 0
+  /** The callbacks of this event loop iteration's timers, by delay. */
+  readonly #timers = new Map<number, Set<() => void>>()
+
+  constructor(
+    private readonly clock: Required<Clock>,
+    private readonly storeName: () => string,
+  ) {}
+
+  get isActive(): boolean {
+    if (this.#cause !== undefined && this.clock.now() >= this.#endsAt) this.#cause = undefined
+    return this.#cause !== undefined
+  }
+
+  /** Repeats a read that failed with `error`, and notes whether that was due to congestion. */
+  readAgain<Found>(read: Read<Found>, error: unknown): Promise<Found> {
+    const cause = timeoutIn(error)
+    if (cause?.code === 'CONGESTED') this.#extend(cause)
+    // A user's own client can't tell congestion from an outage, but a reply shows that the server was only slow.
+    return read(() => cause && this.#extend(cause))
+  }
+
+  /** Returns the result of `read`, or of `onFailure` if the read fails or gets no reply within `maxWait` ms. */
+  readOnce<Found extends { readonly hit: unknown }>(
+    read: Read<Found>,
+    maxWait: number,
+    onFailure: (failed: FailedRead<Found>) => Found,
+  ): Promise<Found> {
+    const cause = this.#cause!
+    let cancel: () => void
+    const reading = read(() => cancel())
+    return new Promise<Found>((resolve, reject: (failed: FailedRead<Found>) => void) => {
+      cancel = this.#setSharedTimer(() => reject(this.#keepInFlight(reading, maxWait, cause)), maxWait)
+      reading.finally(cancel).then(resolve, (error: unknown) => reject({ error }))
+    }).catch(onFailure)
+  }
+
+  #keepInFlight<Found extends { readonly hit: unknown }>(
+    late: Promise<Found>,
+    waited: number,
+    cause: CacheTimeoutError,
+  ): FailedRead<Found> {
+    const text = `a read has waited ${aboutMs(waited)} for ${this.storeName()}: check its CPU and bandwidth, or use \`compression\`; ${LIMIT_ADVICE}`
+    const failed: FailedRead<Found> = { error: new CacheTimeoutError(text, { cause }), late }
+    // After a miss or an outage, a load that fails later reads again, because the store may have the value by then.
+    const settled = (isStillCongested: boolean): void => {
+      if (isStillCongested) this.#extend(cause)
+      else failed.late = undefined
+    }
+    late.then(
+      ({ hit }) => settled(hit !== undefined),
+      (error: unknown) => settled(timeoutIn(error)?.code === 'CONGESTED'),
+    )
+    return failed
+  }
+
+  #extend(cause: CacheTimeoutError): void {
+    this.#cause = cause
+    this.#endsAt = this.clock.now() + CONGESTED_FOR
+  }
+
+  /**
+   * Reads that are sent together share a timer, so that their loaders start in one tick and can still be batched.
+   * Returns a function that cancels `callback`.
+   */
+  #setSharedTimer(callback: () => void, delay: number): () => void {
+    const callbacks = this.#timers.get(delay) ?? this.#startTimer(delay)
+    callbacks.add(callback)
+    return () => void callbacks.delete(callback)
+  }
+
+  #startTimer(delay: number): Set<() => void> {
+    const callbacks = new Set<() => void>()
+    this.#timers.set(delay, callbacks)
+    realSetImmediate(() => this.#timers.delete(delay))
+    this.clock.setTimer(() => {
+      for (const callback of callbacks) callback()
+    }, delay)
+    return callbacks
+  }
+}
+
+/**
+ * Returns the cause if a read timed out on the key's only server. Replicas don't count: a read may wait for the
+ * slowest one until its deadline, so a later deadline would delay the others' answers.
+ */
+function timeoutIn(error: unknown): CacheTimeoutError | undefined {
+  const cause = error instanceof CacheConnectionError && error.node !== undefined ? error.cause : undefined
+  return cause instanceof CacheTimeoutError ? cause : undefined
+}
