@@ -78,3 +78,17 @@ it.runIf(KINDS.includes('Redis'))('the Hono recipe still responds while Redis is
   await redis.stop()
   expect(await (await app.request('/products')).json()).toEqual(before)
 })
+
+it('caches a streamed page that an error cut short, as the guide warns', async () => {
+  const append = `import { stream } from 'hono/streaming'
+    let renders = 0
+    async function render(page) {
+      await page.write('start of render ' + ++renders)
+      throw new Error('the query failed')
+    }
+    app.get('/page', publicCache, (c) => stream(c, render, async () => {}))
+    export { app }`
+  const { app } = loadRecipe<{ app: Hono }>('hono/cache', { append })
+  const read = async () => (await app.request('/page')).text()
+  expect([await read(), await read()]).toEqual(['start of render 1', 'start of render 1'])
+})

@@ -57,7 +57,9 @@ export function userDatabase() {
       return copyOf(id)
     },
     async addMember(team: number, id: number) {
+      const previous = copyOf(id)
       rows.get(id)!.team = team
+      return previous.team
     },
   }
 }
