@@ -81,7 +81,7 @@ export class Background {
       const isLocked = error instanceof CacheTimeoutError
       this.#schedule(isLocked ? PAUSE.unsaved : PAUSE.idle)
       // If deletions are queued for retry, their callers already received this error, so don't report it again.
-      if (isLocked || this.#isClosed || !retryQueue.isEmpty || error.code === this.#reported) return
+      if (isLocked || this.#isClosed || retryQueue.hasDeletions || error.code === this.#reported) return
       this.#reported = error.code
       onError(error)
     }

@@ -74,7 +74,7 @@ export class FullDisk {
     let outcome = this.#restartLog(database)
     // Reads and background cleanup don't justify evicting live entries, unless failed deletions are waiting to be
     // retried.
-    const mayEvict = purpose !== 'upkeep' || !retryQueue.isEmpty
+    const mayEvict = purpose !== 'upkeep' || retryQueue.hasDeletions
     if (mayEvict && outcome !== 'log in use') outcome = this.#makeRoom(database, attempted)
     if (outcome === 'done') return undefined
     const cause =
