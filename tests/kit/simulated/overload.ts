@@ -24,7 +24,7 @@ export interface Overload {
 export interface Outcome {
   /** The seconds from the trigger's end until hits have returned for good, or `Infinity` if they never did. */
   readonly recovery: number
-  /** The bytes requested per call while the link was full, as a multiple of what a healthy call requests. */
+  /** The bytes requested per call from the trigger until the recovery, as a multiple of what a healthy call requests. */
   readonly valuesPerCall: number
 }
 
@@ -54,11 +54,11 @@ export function runOverload(overload: Overload): Promise<Outcome> {
       const seconds: Second[] = []
       if (trigger === 'dip') link.bytesPerSecond *= 0.3
       if (trigger === 'stall') link.server.stop()
-      while (seconds.length < TRIGGER_SECONDS)
+      while (seconds.length < TRIGGER_SECONDS) {
         seconds.push(await traffic.runSecond(trigger === 'spike' ? 3 * rate : rate))
+      }
       link.bytesPerSecond = bandwidth
       link.server.resume()
-      await link.testbed.sleep(1)
 
       // The last second's calls may still be running.
       const badSeconds = () =>
@@ -67,11 +67,8 @@ export function runOverload(overload: Overload): Promise<Outcome> {
       while (!hasRecovered() && seconds.length < TRIGGER_SECONDS + MAX_RECOVERY_SECONDS) {
         seconds.push(await traffic.runSecond(rate))
       }
-      // The link is idle during a stall, and fills up when the server answers the commands that have piled up.
-      const overloaded = seconds.slice(
-        trigger === 'stall' ? TRIGGER_SECONDS : 0,
-        Math.max(badSeconds(), TRIGGER_SECONDS + 1),
-      )
+      // After a stall, the server gets the commands that have piled up, so the next second always counts.
+      const overloaded = seconds.slice(0, Math.max(badSeconds(), TRIGGER_SECONDS + 1))
       const total = (name: keyof Second) => overloaded.reduce((sum, each) => sum + each[name], 0)
       const recovery = hasRecovered() ? Math.max(0, badSeconds() - TRIGGER_SECONDS) : Number.POSITIVE_INFINITY
 

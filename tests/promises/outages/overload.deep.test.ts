@@ -6,6 +6,8 @@ import { SeededRandom } from '../../../simulation/src/seeded-random.js'
 
 /** Each client reads twice until it has noticed the congestion, which weighs most in a short overload. */
 const MAX_VALUES_PER_CALL = 1.4
+/** A stall adds more, because the transport resends commands from silent connections, and the server answers both. */
+const MAX_AFTER_STALL = 1.6
 
 it.each([
   { size: 40_000 },
@@ -44,6 +46,6 @@ it.each(drawnCases(72, 3).map(drawOverload))(
   async (overload) => {
     const { recovery, valuesPerCall } = await runOverload(overload)
     expect(recovery).toBeLessThanOrEqual(MAX_VALUES_PER_CALL * drainTime(overload) + 3)
-    expect(valuesPerCall).toBeLessThan(MAX_VALUES_PER_CALL)
+    expect(valuesPerCall).toBeLessThan(overload.trigger === 'stall' ? MAX_AFTER_STALL : MAX_VALUES_PER_CALL)
   },
 )

@@ -17,13 +17,17 @@ import { aboutMs, LIMIT_ADVICE } from '../../store/timeouts.js'
 /** How long a store counts as congested after the last sign of it, in milliseconds. */
 const CONGESTED_FOR = 2000
 
+interface HitOrMiss {
+  readonly hit: unknown
+}
+
 /** Reads a key. It must call `onReply` before decoding, because slow decompression or validation isn't congestion. */
 export type Read<Found> = (onReply: () => void) => Promise<Found>
 
 /** A read that a call has continued without. */
 export interface FailedRead<Found> {
   readonly error: unknown
-  /** The late read, if there is one. It's removed once a new read would be more useful. */
+  /** The read that replaces any further ones during congestion. It's removed once a new read would be more useful. */
   late?: Promise<Found> | undefined
 }
 
@@ -45,16 +49,21 @@ export class Congestion {
     return this.#cause !== undefined
   }
 
-  /** Repeats a read that failed with `error`, and notes whether that was due to congestion. */
-  readAgain<Found>(read: Read<Found>, error: unknown): Promise<Found> {
-    const cause = timeoutIn(error)
-    if (cause?.code === 'CONGESTED') this.#extend(cause)
+  /** Gives a failed read its second chance: returns the call's late read if it has one, and otherwise reads again. */
+  retry<Found extends HitOrMiss>(read: Read<Found>, failed: FailedRead<Found> | undefined): Promise<Found> {
+    if (failed?.late !== undefined) return failed.late
+    const cause = timeoutIn(failed?.error)
     // A user's own client can't tell congestion from an outage, but a reply shows that the server was only slow.
-    return read(() => cause && this.#extend(cause))
+    const reading = read(() => cause && this.#extend(cause))
+    if (failed !== undefined && cause?.code === 'CONGESTED') {
+      this.#extend(cause)
+      this.#keepInFlight(reading, failed, cause)
+    }
+    return reading
   }
 
   /** Returns the result of `read`, or of `onFailure` if the read fails or gets no reply within `maxWait` ms. */
-  readOnce<Found extends { readonly hit: unknown }>(
+  readOnce<Found extends HitOrMiss>(
     read: Read<Found>,
     maxWait: number,
     onFailure: (failed: FailedRead<Found>) => Found,
@@ -63,18 +72,26 @@ export class Congestion {
     let cancel: () => void
     const reading = read(() => cancel())
     return new Promise<Found>((resolve, reject: (failed: FailedRead<Found>) => void) => {
-      cancel = this.#setSharedTimer(() => reject(this.#keepInFlight(reading, maxWait, cause)), maxWait)
+      cancel = this.#setSharedTimer(() => {
+        const failed = { error: this.#lateError(maxWait, cause) }
+        this.#keepInFlight(reading, failed, cause)
+        reject(failed)
+      }, maxWait)
       reading.finally(cancel).then(resolve, (error: unknown) => reject({ error }))
     }).catch(onFailure)
   }
 
-  #keepInFlight<Found extends { readonly hit: unknown }>(
-    late: Promise<Found>,
-    waited: number,
-    cause: CacheTimeoutError,
-  ): FailedRead<Found> {
+  #lateError(waited: number, cause: CacheTimeoutError): CacheTimeoutError {
     const text = `a read has waited ${aboutMs(waited)} for ${this.storeName()}: check its CPU and bandwidth, or use \`compression\`; ${LIMIT_ADVICE}`
-    const failed: FailedRead<Found> = { error: new CacheTimeoutError(text, { cause }), late }
+    return new CacheTimeoutError(text, { cause })
+  }
+
+  #keepInFlight<Found extends HitOrMiss>(
+    late: Promise<Found>,
+    failed: FailedRead<Found>,
+    cause: CacheTimeoutError,
+  ): void {
+    failed.late = late
     // After a miss or an outage, a load that fails later reads again, because the store may have the value by then.
     const settled = (isStillCongested: boolean): void => {
       if (isStillCongested) this.#extend(cause)
@@ -84,7 +101,6 @@ export class Congestion {
       ({ hit }) => settled(hit !== undefined),
       (error: unknown) => settled(timeoutIn(error)?.code === 'CONGESTED'),
     )
-    return failed
   }
 
   #extend(cause: CacheTimeoutError): void {
