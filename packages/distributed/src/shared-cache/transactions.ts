@@ -160,11 +160,10 @@ async function apply<T>(
     const entry = withNewTtl(found, write.ttlMs, calledAt)
     return { ...entry, seal: encryption.reseal(entries.fullKeyOf(key), found, entry) }
   }
-  const resume = entries.client.admission.pause(call)
   const stored = await Promise.all([...writes].map(async ([key, write]) => [key, await toEntry(key, write)] as const))
   const lookups = new Map([...reads].map(([key, { token }]) => [key, token]))
   const touchedKeys = new Set([...writes].filter(([, { kind }]) => kind === 'touch').map(([key]) => key))
-  const changed = await entries.store.commit(lookups, new Map(stored), resume(), touchedKeys)
+  const changed = await entries.store.commit(lookups, new Map(stored), call, touchedKeys)
   if (changed !== undefined) throw conflictError(changed)
 }
 
