@@ -218,9 +218,10 @@ describe.runIf(HAS_POSTGRES)('with logical replication', () => {
     expect([warnings, await subscriber.value("select to_regnamespace('mtaio')")]).toEqual([[], null])
   })
 
-  it('replacing the publication as documented replicates the writes between its statements', async () => {
+  it('replacing the publication as documented keeps every schema, and the writes between its statements', async () => {
     const { publisher, source, subscriber } = await subscribe('all tables')
     await eventually(() => subscriber.value('select srsubstate from pg_subscription_rel')).toBe('r')
+    await source.asSuperuser('create schema billing; create table billing.plans (id integer primary key)')
     const administrator = openPool(publisher.url(source.name), 1)
     const statements = spanWith('postgres-reference.md', 'drop publication').replaceAll(' app', ' published').split(';')
     for (const [id, statement] of statements.entries()) {
@@ -230,6 +231,8 @@ describe.runIf(HAS_POSTGRES)('with logical replication', () => {
     await source.query(postgresSetup(TABLES))
     await source.query('insert into notes values (-1)')
     await eventually(() => subscriber.value('select count(*)::integer from notes')).toBe(statements.length + 1)
+    const schemas = 'select array_agg(distinct schemaname::text order by schemaname::text) from pg_publication_tables'
+    expect(await source.value(schemas)).toEqual(['billing', 'public'])
   })
 
   it('the remedy for FOR ALL TABLES resumes an older subscriber, without sending it the change log', async () => {
