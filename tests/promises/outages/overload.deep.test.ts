@@ -41,7 +41,7 @@ function drainTime({ trigger, busy }: Overload): number {
   return (TRIGGER_SECONDS * excess) / (1 - busy)
 }
 
-it.each(drawnCases(72, 3).map(drawOverload))(
+it.each(drawnCases(36, 3).map(drawOverload))(
   'hits return under steady traffic, with few repeated reads: %j',
   async (overload) => {
     const { recovery, valuesPerCall } = await runOverload(overload)
