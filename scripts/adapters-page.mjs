@@ -23,7 +23,13 @@ const ADAPTERS = [
   ['express-session', 'express-session', 'SessionStore', undefined, ['adapters/own-stores', 'express-session']],
   ['express-rate-limit', 'rate-limit', 'RateLimitStore', undefined, ['adapters/own-stores', 'express-rate-limit']],
   ['@nestjs/throttler', 'rate-limit', 'NestThrottlerStorage', undefined, ['frameworks/nest-cache', 'a NestJS']],
-  ['Next.js', 'next', 'createCacheHandler, createUseCacheHandler', undefined, ['frameworks/next', 'over']],
+  [
+    'Next.js',
+    'next',
+    'createCacheHandler, createUseCacheHandler',
+    undefined,
+    ['frameworks/next', 'Next.js servers over'],
+  ],
 ]
 
 await prepare('./packages/*')
