@@ -17,6 +17,7 @@ export const COMMITS = {
   '1.12.0': 'e667103',
   '1.13.0': '347847c',
   '1.14.0': '97ca42c',
+  '1.15.0': '51eead2',
 } as const
 
 export type ReleaseVersion = keyof typeof COMMITS
