@@ -32,6 +32,8 @@ export class LimitedLink {
   readonly caches: DistributedCache[] = []
   /** Stop this to stall the server. */
   readonly server: Process
+  /** The clients' timers and incoming packets, which wait for their phase of a busy event loop. */
+  readonly #phases: Record<'timers' | 'poll', Process>
   readonly #node: DirectNode
   /** The connections with unsent replies, in the order of their next turn. */
   readonly #unsent = new Map<FakeSocket, Uint8Array[]>()
@@ -39,17 +41,45 @@ export class LimitedLink {
 
   constructor(readonly testbed: Testbed) {
     this.server = new Process(testbed.time)
+    this.#phases = { timers: new Process(testbed.time), poll: new Process(testbed.time) }
     this.#node = new DirectNode({ maxMemory: 256 * 2 ** 20 })
     this.#tick()
   }
 
   /** Starts a client process. */
   client(options: Partial<DistributedCacheOptions> = {}): DistributedCache {
-    const { clock } = new Process(this.testbed.time)
+    const { clock } = this.#phases.timers
     const cache = new DistributedCache({ nodes: '127.0.0.1:1', ...options, clock })
     cache.on('error', () => undefined)
     this.caches.push(cache)
     return cache
+  }
+
+  /**
+   * Keeps the clients' event loop busy. Each iteration runs the due timers, reads the packets that have arrived, calls
+   * `onRequest`, blocks for `ms`, and then runs the real immediates. The server and the link keep working meanwhile.
+   */
+  async keepBusy(iterations: number, ms: number, onRequest: (iteration: number) => void): Promise<void> {
+    const phases = Object.values(this.#phases)
+    for (let i = 0; i < iterations; i++) {
+      for (const phase of phases) {
+        phase.resume()
+        await this.#block(0)
+        phase.stop()
+      }
+      onRequest(i)
+      await this.#block(ms)
+      await new Promise(setImmediate)
+    }
+    for (const phase of phases) phase.resume()
+  }
+
+  /** Advances virtual time and settles promises, but doesn't let the real event loop continue. */
+  async #block(ms: number): Promise<void> {
+    let isOver = false
+    void this.testbed.sleep(ms).then(() => (isOver = true))
+    do await new Promise(process.nextTick)
+    while (!isOver && this.testbed.time.step())
   }
 
   /** Replaces `net.connect`. */
@@ -68,7 +98,7 @@ export class LimitedLink {
       this.#unsent.delete(socket)
       this.#node.disconnect(client)
     })
-    this.testbed.time.schedule(() => socket.emit('connect'), this.roundTrip)
+    this.testbed.time.schedule(() => this.#phases.poll.run(() => socket.emit('connect')), this.roundTrip)
     return socket
   }
 
@@ -115,7 +145,7 @@ export class LimitedLink {
       this.#unsent.delete(socket)
       if (replies.length > 0) this.#unsent.set(socket, replies)
       this.#busyUntil = Math.max(this.#busyUntil, time.now - 1) + packet.length / bytesPerMs
-      time.schedule(() => socket.receive(packet), this.roundTrip)
+      time.schedule(() => this.#phases.poll.run(() => socket.receive(packet)), this.roundTrip)
     }
     time.schedule(this.#tick, 1)
   }

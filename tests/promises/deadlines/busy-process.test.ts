@@ -1,0 +1,47 @@
+/** Time that the application spends on its own work must not count against a healthy server. */
+import { expect, it } from 'vitest'
+import { type LimitedLink, onLimitedLink } from '#kit/simulated/limited-link.js'
+
+const KEYS = Array.from({ length: 20 }, (_, i) => `key ${i}`)
+
+/** `getOrSet` allows its read 25 ms, and `readWhileBusy` starts one call in each 40 ms iteration. */
+async function open(link: LimitedLink, isOwnClient: boolean) {
+  link.roundTrip = 3
+  const cache = link.client({
+    operationTimeout: '100ms',
+    ...(isOwnClient && { nodes: [{ id: 'own', client: link.ownClient() }] }),
+  })
+  await cache.setMany(KEYS.map((key) => [key, 'cached']))
+  const readWhileBusy = async () => {
+    const results: unknown[] = []
+    await link.keepBusy(KEYS.length + 4, 40, (i) => {
+      if (i < KEYS.length) void cache.getOrSet(KEYS[i]!, () => 'loaded').then((value) => results.push(value))
+    })
+    return results
+  }
+  return { cache, readWhileBusy }
+}
+
+it.each([false, true])('a busy process gets its hits (own client: %s)', (isOwnClient) =>
+  onLimitedLink(async (link) => {
+    const { readWhileBusy } = await open(link, isOwnClient)
+    expect(await readWhileBusy()).toEqual(KEYS.map(() => 'cached'))
+  }),
+)
+
+it('a busy process gets its hits after a slow reply has signaled congestion', () =>
+  onLimitedLink(async (link) => {
+    const { cache, readWhileBusy } = await open(link, false)
+    link.roundTrip = 40
+    await cache.getOrSet(KEYS[0]!, () => link.testbed.sleep(200))
+    link.roundTrip = 3
+    await link.testbed.sleep(200)
+    expect(await readWhileBusy()).toEqual(KEYS.map(() => 'cached'))
+  }))
+
+it('a busy process still gives up on a hung server', () =>
+  onLimitedLink(async (link) => {
+    const { readWhileBusy } = await open(link, false)
+    link.server.stop()
+    expect(await readWhileBusy()).toEqual(KEYS.map(() => 'loaded'))
+  }))
