@@ -128,10 +128,11 @@ export class KeyIndex {
 
   /** Returns the slots in ascending order, which is nearly the order of insertion. */
   slots(): Int32Array {
-    return this.#table
-      .filter(Boolean)
-      .map((entry) => entry >>> 6)
-      .sort()
+    // Use a plain loop, because a typed array's `filter` and `map` block the event loop several times longer.
+    const table = this.#table
+    const slots = new Int32Array(this.size)
+    for (let at = 0, count = 0; at < table.length; at++) if (table[at] !== 0) slots[count++] = table[at]! >>> 6
+    return slots.sort()
   }
 
   /** Removes all keys, and goes back to hashing every character. */
@@ -213,16 +214,16 @@ export class KeyIndex {
     const { hashes } = this.#columns
     const old = this.#table
     const slots = this.slots()
-    const keys = Array.from(slots, (slot) => this.#pairs[2 * slot] as string)
+    const keyAt = (index: number) => this.#pairs[2 * slots[index]!] as string
     const rehash = (maxSteps?: number) => {
-      for (const [index, slot] of slots.entries()) hashes[slot] = this.#hash(keys[index]!)
+      for (let index = 0; index < slots.length; index++) hashes[slots[index]!] = this.#hash(keyAt(index))
       return this.#rebuild(length, old, maxSteps)
     }
     this.#learnedSize = this.size
     this.#added = 0
     this.#seed = randomSeed()
     if (mayChoose) {
-      this.#places = learnPlaces(keys)
+      this.#places = learnPlaces(this.size, keyAt)
       if (rehash(this.size)) return
     }
     this.#places = ALL_CHARACTERS
@@ -296,11 +297,13 @@ function limitOf(length: number): number {
  * Finds the character positions, counted from the end, that vary most among keys of each length. Returns two numbers
  * per length, each packing three 10-bit positions. The last two positions are 0 with fewer than `MANY` keys.
  */
-function learnPlaces(all: readonly string[]): Int32Array {
+function learnPlaces(count: number, keyAt: (index: number) => string): Int32Array {
   // Sample runs of 16 consecutive keys, because keys that were added together often differ only in their last digit.
-  const stride = Math.max(16, all.length >> 5)
+  const stride = Math.max(16, count >> 5)
   const byLength: string[][] = []
-  for (const key of all.filter((_, index) => index % stride < 16)) {
+  for (let index = 0; index < count; index++) {
+    if (index % stride >= 16) continue
+    const key = keyAt(index)
     const length = Math.min(key.length, REACH)
     byLength[length] ??= []
     byLength[length].push(key)
@@ -314,7 +317,7 @@ function learnPlaces(all: readonly string[]): Int32Array {
     if (keys.length >= 4) {
       const [a, b, c, d, e, f] = differingPlaces(keys, length)
       first = a! | (b! << 10) | (c! << 20)
-      more = all.length < MANY ? d! : d! | (e! << 10) | (f! << 20)
+      more = count < MANY ? d! : d! | (e! << 10) | (f! << 20)
     }
     places[2 * length] = first
     places[2 * length + 1] = more
