@@ -35,3 +35,15 @@ it("writes reject a table's tags in a namespace in which no follower would inval
     await expect(pages.set('key', 'value', { tags })).rejects.toThrow(CacheConfigError)
     await expect(pages.transaction((txn) => txn.set('key', 'value', { tags }))).rejects.toThrow(CacheConfigError)
   }))
+
+it("polls that succeed too slowly for maxLag don't expire unchanged entries", () =>
+  withFollowers({ servers: 1 }, async (fleet) => {
+    await fleet.start(1, '400ms')
+    const { cache, follower } = fleet.processes[0]!
+    await cache.set('user', 'kept', { tags: follower.table('users') })
+    fleet.beforeAnswer = () => fleet.testbed.sleep(500)
+    await fleet.testbed.sleep(4000)
+    fleet.recover()
+    await fleet.testbed.sleep(1000)
+    expect(await cache.get('user')).toBe('kept')
+  }))
