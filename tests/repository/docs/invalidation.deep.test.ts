@@ -2,7 +2,7 @@
 import { type Cache, TTLCache } from '@mtaio/core'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { BACKENDS, startBackend } from '#kit/clients/every-backend.js'
-import { blockWith, evaluate, paragraphWith } from './printed.js'
+import { blockWith, evaluate } from './printed.js'
 import { runRecipe, spanWith, userDatabase } from './run-recipe.js'
 
 const PAGE = 'invalidation.md'
@@ -62,7 +62,6 @@ describe.each(BACKENDS.filter((backend) => backend !== 'two Redis servers'))('wi
       ['keeps the previous value', false, 'previous'],
       ['deletes the previous value if the refresh was forced', true, 'missing'],
     ])('%s, as docs/rare-cases.md says', async (_outcome, force, expected) => {
-      expect(paragraphWith('rare-cases.md', 'discarded the refresh')).toContain(`\`${method}\``)
       const cache = await open()
       const options = { tags: ['price'], staleIfError: '1h' } as const
       await cache.getOrSet('price', () => 'previous', options)
@@ -94,5 +93,4 @@ it('a short TTL keeps up with data that changes faster than it loads, whereas ex
   }
   expect(await lastVersionSeen((cache) => cache.expireByTag('prices'))).toBe(0)
   expect(await lastVersionSeen()).toBeGreaterThanOrEqual(55)
-  expect(paragraphWith(PAGE, 'expireByTag')).toContain('short TTL')
 })

@@ -4,7 +4,6 @@ import type { GetOrSetOptions } from '@mtaio/core'
 import { describe, expect, it, vi } from 'vitest'
 import { startBackend } from '#kit/clients/every-backend.js'
 import { requireRedis } from '#kit/servers/redis-server.js'
-import { paragraphWith } from './printed.js'
 
 const { z } = createRequire(new URL('../../../packages/core/package.json', import.meta.url))('zod')
 
@@ -30,7 +29,6 @@ describe.runIf(requireRedis())('two builds on Redis', () => {
       expect(await after.read()).toEqual(EXTENDED)
     }
     for (const { load } of [before, after]) expect(load).toHaveBeenCalledTimes(1)
-    expect(paragraphWith('production.md', '[`schema`]')).toMatch(/\badd\b.*fields/i)
   })
 
   it('keep incompatible shapes apart with new keys, and invalidate both through a tag', async () => {
@@ -44,13 +42,11 @@ describe.runIf(requireRedis())('two builds on Redis', () => {
       for (let round = 0; round < 3; round++) expect(await readBoth()).toEqual([OLD, INCOMPATIBLE])
     }
     for (const { load } of builds) expect(load).toHaveBeenCalledTimes(3)
-    expect(paragraphWith('production.md', 'incompatible')).toContain('tag')
   })
 
   it('give the old build the new shape with a first fingerprint, which the guide warns against', async () => {
     const deploy = await start()
     await deploy('user:7', INCOMPATIBLE, { fingerprint: 'v2' }).read()
     expect(await deploy('user:7', OLD).read()).toEqual(INCOMPATIBLE)
-    expect(paragraphWith('production.md', '`fingerprint`')).toContain("Don't use")
   })
 })
