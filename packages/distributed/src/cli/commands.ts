@@ -51,5 +51,5 @@ export async function runCommand(words: string[]): Promise<void> {
   }
   if (command !== undefined) return command.run(args)
   if (name.startsWith('-')) throw new CacheConfigError('the command comes first, as in mtaio get KEY --url URL')
-  throw new CacheConfigError(`unknown command ${quote(name)}: mtaio --help lists the commands`)
+  throw new CacheConfigError(`unknown command ${quote(name)}: the commands are ${Object.keys(COMMANDS).join(', ')}`)
 }
