@@ -11,8 +11,8 @@
  */
 import type { Clock } from '@mtaio/core'
 import { CacheConnectionError, CacheTimeoutError } from '@mtaio/exceptions'
-import { realSetImmediate } from '../event-loop.js'
-import { aboutMs, LIMIT_ADVICE } from '../store/timeouts.js'
+import { aboutMs, LIMIT_ADVICE } from '../../store/timeouts.js'
+import { SharedTimers } from './shared-timers.js'
 
 /** How long a store counts as congested after the last sign of it, in milliseconds. */
 const CONGESTED_FOR = 2000
@@ -29,9 +29,11 @@ export interface FailedRead<Found> {
   readonly error: unknown
   /** The read that replaces any further ones during congestion. It's removed once a new read would be more useful. */
   late?: Promise<Found> | undefined
-  /** Whether `late` has timed out too. It then replaces further reads only while the congestion lasts. */
-  hasTimedOut?: boolean
-  wasRetried?: boolean
+  /**
+   * Set once the call has a second read or a late read. A late read that has `'timed out'` replaces further reads only
+   * while the congestion lasts.
+   */
+  secondChance?: 'taken' | 'timed out'
 }
 
 /** One client's view of whether its store is congested. */
@@ -39,13 +41,14 @@ export class Congestion {
   /** The timeout that revealed the congestion, or `undefined` if it's over. */
   #cause: CacheTimeoutError | undefined
   #endsAt = 0
-  /** The callbacks of this event loop iteration's timers, by delay. */
-  readonly #timers = new Map<number, Set<() => void>>()
+  readonly #timers: SharedTimers
 
   constructor(
     private readonly clock: Required<Clock>,
     private readonly storeName: () => string,
-  ) {}
+  ) {
+    this.#timers = new SharedTimers(clock)
+  }
 
   get isActive(): boolean {
     if (this.#cause !== undefined && this.clock.now() >= this.#endsAt) this.#cause = undefined
@@ -54,14 +57,14 @@ export class Congestion {
 
   /** Returns the read that a call must use instead of a new one, if there is one. */
   lateReadOf<Found>(failed: FailedRead<Found> | undefined): Promise<Found> | undefined {
-    return failed?.hasTimedOut && !this.isActive ? undefined : failed?.late
+    return failed?.secondChance === 'timed out' && !this.isActive ? undefined : failed?.late
   }
 
   /** Gives a failed read its second chance: returns the call's late read if it has one, and otherwise reads again. */
   retry<Found extends HitOrMiss>(read: Read<Found>, failed: FailedRead<Found> | undefined): Promise<Found> {
     // Only the first retry is a sign of congestion. The next one follows a failed load, possibly long after the error.
-    if (failed === undefined || failed.late !== undefined || failed.wasRetried) return this.lateReadOf(failed) ?? read()
-    failed.wasRetried = true
+    if (failed === undefined || failed.secondChance !== undefined) return this.lateReadOf(failed) ?? read()
+    failed.secondChance = 'taken'
     const cause = timeoutIn(failed.error)
     // A user's own client can't tell congestion from an outage, but a reply shows that the server was only slow.
     const reading = read(() => cause && this.#extend(cause))
@@ -82,8 +85,8 @@ export class Congestion {
     let cancel: () => void
     const reading = read(() => cancel())
     return new Promise<Found>((resolve, reject: (failed: FailedRead<Found>) => void) => {
-      cancel = this.#setSharedTimer(() => {
-        const failed = { error: this.#lateError(maxWait, cause) }
+      cancel = this.#timers.set(() => {
+        const failed: FailedRead<Found> = { error: this.#lateError(maxWait, cause), secondChance: 'taken' }
         this.#keepInFlight(reading, failed, cause)
         reject(failed)
       }, maxWait)
@@ -110,8 +113,9 @@ export class Congestion {
     late.then(
       ({ hit }) => settled(hit !== undefined),
       (error: unknown) => {
-        failed.hasTimedOut = timeoutIn(error)?.code === 'CONGESTED'
-        settled(failed.hasTimedOut)
+        const hasTimedOut = timeoutIn(error)?.code === 'CONGESTED'
+        if (hasTimedOut) failed.secondChance = 'timed out'
+        settled(hasTimedOut)
       },
     )
   }
@@ -119,40 +123,6 @@ export class Congestion {
   #extend(cause: CacheTimeoutError): void {
     this.#cause = cause
     this.#endsAt = this.clock.now() + CONGESTED_FOR
-  }
-
-  /**
-   * Reads that are sent together share a timer, so that their loaders start in one tick and can still be batched.
-   * Returns a function that cancels `callback`.
-   */
-  #setSharedTimer(callback: () => void, delay: number): () => void {
-    const callbacks = this.#timers.get(delay) ?? this.#startTimer(delay)
-    callbacks.add(callback)
-    return () => void callbacks.delete(callback)
-  }
-
-  /**
-   * A busy event loop must not make reads late, or the congestion would never end. The delay therefore starts after
-   * the next iteration, which sends the reads that start in `setImmediate`. And because timers run before sockets are
-   * read, the callbacks wait for that.
-   */
-  #startTimer(delay: number): Set<() => void> {
-    const callbacks = new Set<() => void>()
-    const callAll = (): void => {
-      for (const callback of callbacks) callback()
-    }
-    const startDelay = (): void => void this.clock.setTimer(() => realSetImmediate(callAll), delay)
-    this.#timers.set(delay, callbacks)
-    const stopSharing = (): void => {
-      if (this.#timers.get(delay) === callbacks) this.#timers.delete(delay)
-    }
-    // The timer below never fires if a test discards its fake timers.
-    realSetImmediate(stopSharing)
-    this.clock.setTimer(() => {
-      stopSharing()
-      this.clock.setTimer(startDelay, 0)
-    }, 0)
-    return callbacks
   }
 }
 
