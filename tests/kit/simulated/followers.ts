@@ -9,7 +9,6 @@ import { inVirtualTime, type SimulatedClient, type Testbed } from './virtual-tim
 export const INTERVAL = 100
 /** How often the followers' fake timers catch up with virtual time, in ms. */
 const TIMER_STEP = 5
-const CATALOG: Catalog = new Map([['users', { relation: 'users', fingerprint: '1', problem: undefined }]])
 const DIALECT: Dialect = { ...POSTGRES, snapshotPattern: /^\d+$/, keysOf: () => null }
 
 export interface FollowingProcess {
@@ -36,14 +35,21 @@ export class FollowerFleet {
   async start(size: number, maxLag?: string): Promise<void> {
     const starts = Array.from({ length: size }, async (_, place) => {
       await this.testbed.sleep((INTERVAL * place) / size)
-      const name = `process ${place}`
-      const { cache } = this.testbed.client(name)
-      const { follower } = await follow(DIALECT, cache, { tables: { users: ['id'] }, maxLag }, () => this.#source(name))
-      cache.on('error', (error) => Object(error).code === DIALECT.lagCode && this.lagging.add(name))
-      this.processes.push({ name, cache, follower })
+      await this.add(`process ${place}`, maxLag)
     })
     await Promise.all(starts)
     await this.testbed.sleep(3 * INTERVAL)
+  }
+
+  /** Starts one process. It shares a cursor only with those that follow the same tables. */
+  async add(name: string, maxLag?: string, tables = ['users']): Promise<FollowingProcess> {
+    const { cache } = this.testbed.client(name)
+    const options = { tables: Object.fromEntries(tables.map((table) => [table, ['id']])), maxLag }
+    const { follower } = await follow(DIALECT, cache, options, () => this.#source(name, tables))
+    cache.on('error', (error) => Object(error).code === DIALECT.lagCode && this.lagging.add(name))
+    const added = { name, cache, follower }
+    this.processes.push(added)
+    return added
   }
 
   /** Returns the names of the processes that poll within the next `ms`. */
@@ -63,9 +69,12 @@ export class FollowerFleet {
     for (const answer of this.#hung.splice(0)) answer()
   }
 
-  #source(name: string): Source {
+  #source(name: string, tables: string[]): Source {
+    const catalog: Catalog = new Map(
+      tables.map((relation) => [relation, { relation, fingerprint: '1', problem: undefined }]),
+    )
     return {
-      catalogAt: async () => CATALOG,
+      catalogAt: async () => catalog,
       poll: async (since) => {
         this.polls.push(name)
         await this.beforeAnswer(name)

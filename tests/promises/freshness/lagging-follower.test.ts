@@ -1,7 +1,7 @@
 /** While change data capture lags, a shared cache withholds the entries that may have an invalidation outstanding. */
 import { CacheConfigError } from '@mtaio/exceptions'
-import { expect, it } from 'vitest'
-import { withFollowers } from '#kit/simulated/followers.js'
+import { describe, expect, it } from 'vitest'
+import { INTERVAL, withFollowers } from '#kit/simulated/followers.js'
 
 it("every kind of read misses a followed table's entries while the follower lags, and finds them afterward", () =>
   withFollowers({ servers: 1 }, async (fleet) => {
@@ -47,3 +47,35 @@ it("polls that succeed too slowly for maxLag don't expire unchanged entries", ()
     await fleet.testbed.sleep(1000)
     expect(await cache.get('user')).toBe('kept')
   }))
+
+describe.each([
+  ['the same tables', ['users']],
+  ['more tables', ['users', 'posts']],
+])("after a slow poller of %s exits, a follower that can't poll", (_, tables) => {
+  const MAX_LAG = 500
+
+  it.each([2, 3, 5])('expires entries within seven times maxLag of the last of its %i slow polls', (polls) =>
+    withFollowers({ servers: 1 }, async (fleet) => {
+      const { testbed } = fleet
+      await fleet.add('cut off', `${MAX_LAG}ms`)
+      const slow = await fleet.add('slow', `${MAX_LAG}ms`, tables)
+      const { cache: reader } = testbed.client('reader')
+      await slow.cache.set('user', 'old', { tags: slow.follower.table('users') })
+      await reader.set('unrelated', 'kept')
+      const starts: number[] = []
+      fleet.beforeAnswer = (name) => {
+        if (name !== slow.name || starts.length === polls) throw new Error('connection refused')
+        starts.push(testbed.time.now)
+        return testbed.sleep(2 * MAX_LAG)
+      }
+      while (starts.length < polls) await testbed.sleep(INTERVAL)
+      await slow.follower.close()
+      const readAtLag = (lag: number) =>
+        testbed.sleep(starts.at(-1)! + lag - testbed.time.now).then(() => reader.get('user'))
+
+      const early = await readAtLag(5 * MAX_LAG)
+      expect(await readAtLag(7 * MAX_LAG + 2 * INTERVAL)).toBeUndefined()
+      expect([early, await reader.get('unrelated')]).toEqual(['old', 'kept'])
+    }),
+  )
+})
