@@ -51,6 +51,30 @@ it("reads don't time out on a replica whose link can't carry its share", () =>
     expect(await slowestOf(240, 25)).toBeLessThan(1000)
   }))
 
+it("hits average under 100 ms if one replica's link carries three quarters of its share", () =>
+  withReplicas(async ({ cache, slow, slowestOf, share }) => {
+    const [calls, interval] = [300, 50]
+    const bytesPerCall = ((await share()) * SIZE) / KEYS.length
+    slow.bytesPerSecond = (0.75 * bytesPerCall * 1000) / interval
+    const load = vi.fn(() => 'loaded')
+    let total = 0
+    await slowestOf(calls, interval, async (key) => {
+      const duration = await slow.testbed.durationOf(cache.getOrSet(key, load))
+      total += duration
+    })
+    expect(total / calls).toBeLessThan(100)
+    expect(load).not.toHaveBeenCalled()
+  }))
+
+it.each([80, 300])("hits take the healthy replica's time if the other is %i ms away", (roundTrip) =>
+  withReplicas(async ({ slow, slowestOf }) => {
+    const usual = await slowestOf(20, 50)
+    slow.roundTrip = roundTrip
+    await slowestOf(20, 50)
+    expect(await slowestOf(100, 50)).toBeLessThanOrEqual(usual)
+  }),
+)
+
 it("infrequent calls don't reload cached values because one replica is too slow", () =>
   withReplicas(async ({ cache, slow, slowestOf }) => {
     slow.roundTrip = 600
