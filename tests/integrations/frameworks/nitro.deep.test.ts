@@ -1,6 +1,6 @@
 /** The plugin of docs/frameworks.md in a Nitro server, which Nuxt runs on, too. Needs `npm run build`. */
 import { execFileSync } from 'node:child_process'
-import { mkdirSync, readFileSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import { mkdirSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { DistributedCache } from '@mtaio/distributed'
@@ -8,11 +8,11 @@ import { beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { freePort } from '#kit/servers/redis-server.js'
 import { listOf } from '../../../packages/core/src/adapters/namespace.js'
 import { blockWith } from '../../repository/docs/printed.js'
+import { spanWith } from '../../repository/docs/run-recipe.js'
 import { KINDS, startDistantRedis } from '../adapters/shared-cache.js'
 import { keepBusy, startServer } from './server.js'
 
 const plugin = blockWith('frameworks.md', 'defineNitroPlugin')
-const page = readFileSync(new URL('../../../docs/frameworks.md', import.meta.url), 'utf8')
 
 const CONFIG = `compatibilityDate: '2026-01-01', runtimeConfig: { app: { buildId: '' } }`
 const ROUTES = {
@@ -41,7 +41,7 @@ const FIRST_RELEASE = {
 const CANDIDATE = {
   imports: `${H3}import { defineCachedHandler as defineCachedEventHandler } from 'nitro/cache'
     ${blockWith('rare-cases.md', 'nitro/storage')}`,
-  config: `serverDir: '.', ${/set `(.*?)` in `nitro.config.ts`/.exec(page)![1]}`,
+  config: `serverDir: '.', ${spanWith('frameworks.md', 'cache: { driver')}`,
 }
 
 /** In development, Nitro 3 imports its own dependencies from the application, where only npm puts them. */

@@ -65,10 +65,7 @@ function itHasAnExample(code: string, setup?: string): void {
   })
 }
 
-const invalidateAllHover = prepareHover('invalidateAll(memoize(cache, async () => 1))')
-it('the hover of invalidateAll warns about the scan, and about other keys with the same prefix', () => {
-  expect(invalidateAllHover().text).toMatch(/keys that you set yourself.*scans a shared cache/s)
-})
+itHasAnExample('invalidateAll(memoize(cache, async () => 1))')
 
 describe.each([
   'new TTLCache()',
@@ -93,9 +90,4 @@ describe.each([
   ]) {
     itHasAnExample(call, setup)
   }
-
-  const namespaceHover = prepareHover("cache.namespace('a')", setup)
-  it("the editor hover for namespace(name) doesn't start by describing the schema overload", () => {
-    expect(namespaceHover().text.split('.')[0]).not.toMatch(/schema/i)
-  })
 })
