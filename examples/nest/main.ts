@@ -135,6 +135,5 @@ process.once('SIGTERM', async () => {
   // remaining handlers have finished.
   process.once('beforeExit', () => cache.close())
   await app.close()
-  await app.get<Follower>('FOLLOWER').close()
-  await closeDatabase(app.get<Database>('DATABASE'))
+  await closeDatabase(app.get<Database>('DATABASE'), app.get<Follower>('FOLLOWER'))
 })
