@@ -39,6 +39,20 @@ it('a busy process gets its hits after a slow reply has signaled congestion', ()
     expect(await readWhileBusy()).toEqual(KEYS.map(() => 'cached'))
   }))
 
+it.each([24, 35, 90])('a read gets its hit if a render of %i ms delays it, and the process is then idle', (ms) =>
+  onLimitedLink(async (link) => {
+    const { cache } = await open(link, false)
+    link.roundTrip = 8
+    for (const key of KEYS) {
+      let result: unknown
+      await link.keepBusy(1, ms, () => {
+        result = cache.getOrSet(key, () => 'loaded')
+      })
+      expect(await result).toBe('cached')
+    }
+  }),
+)
+
 it('a busy process still gives up on a hung server', () =>
   onLimitedLink(async (link) => {
     const { readWhileBusy } = await open(link, false)
