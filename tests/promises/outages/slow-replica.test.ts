@@ -120,6 +120,19 @@ it('reads stay where they are after a brief delay, and when both replicas are di
     expect(await share()).toBe(usual)
   }))
 
+it.each([2, 60])("one large value doesn't move reads between equal replicas that are %i ms away", (roundTrip) =>
+  withReplicas(async ({ cache, slow, healthy, slowestOf, share }) => {
+    await cache.set('large', 'x'.repeat(500_000))
+    for (const link of [slow, healthy]) Object.assign(link, { roundTrip, bytesPerSecond: 1_250_000 })
+    // Reads are hedged until the client has learned the new latency.
+    await slowestOf(60, 20)
+    const usual = await share()
+    await slow.testbed.sleep(1300)
+    await cache.get('large')
+    expect(await share()).toBe(usual)
+  }),
+)
+
 it('the slow replica takes over when the fast one hangs', () =>
   withReplicas(async ({ slow, healthy, slowestOf }) => {
     slow.roundTrip = 150
