@@ -129,5 +129,6 @@ it.runIf(requirePostgres())(
     await lock('rollback')
     expect(await exit).toBe(0)
     expect(await database.value("select count(*)::int from mtaio_nest.users where name = 'Spare'")).toBe(0)
+    expect(server.output()).not.toContain('CLOSED')
   },
 )
