@@ -1,6 +1,7 @@
 /** A replica that still responds, but slowly, must not delay the hits that a healthy one can serve. */
 import type { DistributedCache } from '@mtaio/distributed'
 import { expect, it, vi } from 'vitest'
+import { ALL_BYSTANDERS, countBystanders, storeBystanders } from '#kit/simulated/bystanders.js'
 import { type LimitedLink, onLimitedLink } from '#kit/simulated/limited-link.js'
 
 const KEYS = Array.from({ length: 20 }, (_, i) => `key ${i}`)
@@ -22,7 +23,9 @@ function withReplicas(test: (replicas: Replicas) => Promise<void>): Promise<void
       const { testbed } = slow
       const cache = slow.client({ nodes: ['127.0.0.1:1', '127.0.0.1:2'] })
       await cache.setMany(new Map(KEYS.map((key) => [key, 'x'.repeat(SIZE)])))
-      const slowestOf: Replicas['slowestOf'] = async (count, interval, read = (key) => cache.get(key)) => {
+      await storeBystanders(cache)
+      const expectHit = async (key: string) => expect(await cache.get(key)).toHaveLength(SIZE)
+      const slowestOf: Replicas['slowestOf'] = async (count, interval, read = expectHit) => {
         const reads = Array.from({ length: count }, (_, i) =>
           testbed.sleep(i * interval).then(() => testbed.durationOf(read(KEYS[i % KEYS.length]!))),
         )
@@ -34,6 +37,7 @@ function withReplicas(test: (replicas: Replicas) => Promise<void>): Promise<void
         return Math.floor((slow.requestedBytes - requestedBytes) / SIZE)
       }
       await test({ cache, slow, healthy, slowestOf, share })
+      expect(await countBystanders(cache)).toEqual(ALL_BYSTANDERS)
     },
     { servers: 2 },
   )
