@@ -90,6 +90,6 @@ export class Testbed {
 
   /** Stops the only real timers, which belong to near caches. */
   close(): void {
-    for (const { near } of this.#clients) near?.close()
+    for (const client of this.#clients) client.end()
   }
 }
