@@ -50,7 +50,7 @@ it("a read isn't late if its reply arrived while the event loop was busy", async
 it("a read isn't late if the event loop was busy before it could be sent", async () => {
   const { result, reply, iterate } = startRead()
   iterate(MAX_WAIT + 5)
-  await timersPhase(5)
+  await checkPhase()
   iterate(5)
   reply()
   expect(await result).toEqual({ hit: 'cached' })
