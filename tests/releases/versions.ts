@@ -18,6 +18,7 @@ export const COMMITS = {
   '1.13.0': '347847c',
   '1.14.0': '97ca42c',
   '1.15.0': '51eead2',
+  '1.16.0': '9b5e506',
 } as const
 
 export type ReleaseVersion = keyof typeof COMMITS
