@@ -167,7 +167,8 @@ describe("a record's header", () => {
         const isAccepted = (bit: number) => {
           try {
             return decodeHeader(flipped(bytes, bit), place.key) !== undefined
-          } catch {
+          } catch (error) {
+            if (!(error instanceof CacheSerializationError)) throw error
             return false
           }
         }

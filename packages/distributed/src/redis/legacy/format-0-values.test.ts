@@ -1,6 +1,7 @@
 import { CacheSerializationError } from '@mtaio/exceptions'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
+import { expectCleanRejection } from '../../../test-support/reader-errors.js'
 import { COMPRESSIBLE, payloadsOfFormat, sampleValues } from '../../../test-support/sample-values.js'
 import { decodeFormat0Value } from './format-0-values.js'
 
@@ -102,6 +103,7 @@ describe('decoding malformed format 0 payloads', () => {
 
   it('throws only CacheSerializationError for random corruption, and never pollutes Object.prototype', () => {
     const changes = fc.array(fc.tuple(fc.nat(), fc.nat(255)), { minLength: 1, maxLength: 4 })
+    let rejectedByReader = 0
     fc.assert(
       fc.property(fc.constantFrom(...Object.values(written)), changes, (encoded, changed) => {
         const payload = Uint8Array.from(encoded.payload)
@@ -109,11 +111,12 @@ describe('decoding malformed format 0 payloads', () => {
         try {
           decodeFormat0Value('key', { ...encoded, payload })
         } catch (error) {
-          expect(error).toBeInstanceOf(CacheSerializationError)
+          if (expectCleanRejection(error)) rejectedByReader++
         }
         expect(Object.keys(Object.prototype)).toEqual([])
       }),
       { numRuns: 500 },
     )
+    expect(rejectedByReader).toBeGreaterThan(0)
   })
 })
