@@ -22,7 +22,7 @@ it.each<[string, (options: object) => unknown]>([
   ['set', (options) => checkSetOptions(options, 7000)],
   ['getOrSet', (options) => checkLoading(options, defaults)],
 ])("the options fast path for %s matches the general path's results, errors, and property reads", (_method, check) => {
-  for (const sample of fc.sample(properties, { seed: 1, numRuns: 400 })) {
+  for (const sample of fc.sample(properties, 400)) {
     function outcomeOf(options: object): unknown {
       const reads: string[] = []
       for (const { name, variant, enumerable } of sample) {
