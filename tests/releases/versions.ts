@@ -19,6 +19,7 @@ export const COMMITS = {
   '1.14.0': '97ca42c',
   '1.15.0': '51eead2',
   '1.16.0': '9b5e506',
+  '1.17.0': 'f693b7e',
 } as const
 
 export type ReleaseVersion = keyof typeof COMMITS
