@@ -7,7 +7,7 @@ import { FOREVER } from '@mtaio/core/engine'
 import { APPLY, INCREMENT, type VersionedScript } from '../redis/format/scripts.js'
 import { FIND_LONGER } from '../redis/format/size-script.js'
 import { INCREMENT_FORMAT_1, SET_IF_NEWER, SET_IF_NEWEST } from '../redis/legacy/format-1-scripts.js'
-import { apply, applyOfRelease1_0, applyOfRelease1_2 } from './apply-script.js'
+import { apply, applyOfRelease1_0, applyOfRelease1_2, applyOfRelease1_17 } from './apply-script.js'
 import * as format1 from './format-1-scripts.js'
 import { increment } from './increment-script.js'
 import type { NativeScript } from './native-script.js'
@@ -63,6 +63,8 @@ export const SCRIPTS: ReadonlyMap<string, NativeScript> = new Map<string, Native
   // later row.
   ...underAllDigests(APPLY, apply),
   ...underAllDigests(INCREMENT, increment),
+  ['c66829fdfd9708c81b7d606e3f77f47a569db4b7', applyOfRelease1_17],
+  ['a10fb06ebac07f1355bba61a6f5aafe9d550b134', applyOfRelease1_17],
   ['5a34210b8292f12e8e407a8dcf629e0b8f3c42a6', applyOfRelease1_2],
   ['9095b263c66c935ce3b025dba0bd65ec6366855f', applyOfRelease1_2],
   ['699d537e71b6e0b691f0f1b69705233c6e922ffb', applyOfRelease1_0],
