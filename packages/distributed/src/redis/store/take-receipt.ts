@@ -2,9 +2,9 @@
  * Gives `take` one winner even if clients choose different coordinators, which they do while only some of them can use a
  * key's first replica.
  *
- * A client that takes an entry on any other replica stores a *claim* there in the same script: a short-lived key that
- * names the entry's version. A client that takes it on an earlier replica looks for that claim after copying its
- * tombstone. If the copy arrives first, the rival's write fails as usual. Otherwise, the claim shows that the rival won.
+ * A client that takes an entry on any other replica stores a *receipt* there in the same script: a short-lived key that
+ * names the entry's version. A client that takes it on an earlier replica looks for that receipt after copying its
+ * tombstone. If the copy arrives first, the rival's write fails as usual. Otherwise, the receipt shows that the rival won.
  * The rival's tombstone alone wouldn't, because a `delete` or a `take` that lost also leaves one.
  *
  * This doesn't suit `add`. An absent key has no version to tell one race from the next, and the loser's value would have
@@ -20,7 +20,7 @@ import type { Replica, WriteHandler } from '../per-server/replica.js'
 import { buildTombstoneWrite } from '../replicas/removal.js'
 import type { ReplicaSet } from '../replicas/replica-set.js'
 
-export class Claim {
+export class TakeReceipt {
   /** Whether a copy has found that another client took the same entry. */
   isLost = false
   readonly #record: Write
@@ -38,7 +38,7 @@ export class Claim {
     taken: Version,
     private readonly own: Version,
   ) {
-    this.#record = { ...buildTombstoneWrite(replicas, space.claimOf(name, taken), own), ttl: MIN_TTL }
+    this.#record = { ...buildTombstoneWrite(replicas, space.receiptOf(name, taken), own), ttl: MIN_TTL }
   }
 
   /** Notes that a server is about to coordinate the write, and returns what it must store along with it. */
@@ -49,20 +49,20 @@ export class Claim {
     const { owners } = routing.routeOf(this.name)
     const position = owners.indexOf(coordinator)
     this.#witnesses = position < 0 ? [] : owners.slice(position + 1)
-    // Read repair may have put an earlier attempt's tombstone over the rival's, which leaves only the claim to show it.
+    // Read repair may have put an earlier attempt's tombstone over the rival's, which leaves only the receipt to show it.
     return position > 0 ? [{ ...this.#record, expected: isUncertain ? NO_VERSION : undefined }] : []
   }
 
-  /** Sends the tombstone's copy to a replica. A witness counts as having it once its claim has been checked too. */
+  /** Sends the tombstone's copy to a replica. A witness counts as having it once its receipt has been checked too. */
   readonly sendCopy = (replica: Replica, copy: WriteHandler): void => {
     if (!this.#witnesses.includes(replica)) return replica.write(copy)
     replica.write({
       write: copy.write,
       deadline: copy.deadline,
       onOutcome: async (_, outcome) => {
-        const claim = await checking
-        if ('error' in claim) return copy.onWriteError(replica, claim.error, true)
-        this.isLost ||= claim.kind === 'newer' && compareVersions(claim.version, this.own) !== 0
+        const receipt = await checking
+        if ('error' in receipt) return copy.onWriteError(replica, receipt.error, true)
+        this.isLost ||= receipt.kind === 'newer' && compareVersions(receipt.version, this.own) !== 0
         copy.onOutcome(replica, outcome)
       },
       onWriteError: (_, error, mayHaveRun) => copy.onWriteError(replica, error, mayHaveRun),
