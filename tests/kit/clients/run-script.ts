@@ -9,6 +9,12 @@ import { temporaryFolder } from '../servers/redis-server.js'
 
 /** Waits until the script exits on its own, and returns the JSON that it printed. Kills it after `timeout` ms. */
 export async function runScript(script: string, timeout = 60_000): Promise<unknown> {
+  const file = await bundleScript(script)
+  return JSON.parse((await promisify(execFile)(process.execPath, [file], { timeout })).stdout)
+}
+
+/** Returns the path of a file that Node.js can run. */
+export async function bundleScript(script: string): Promise<string> {
   const outfile = join(temporaryFolder(), 'script.mjs')
   await build({
     stdin: { contents: script, resolveDir: fileURLToPath(new URL('.', import.meta.url)) },
@@ -22,5 +28,5 @@ export async function runScript(script: string, timeout = 60_000): Promise<unkno
     alias: workspaceAlias,
     external: ['file:*'],
   })
-  return JSON.parse((await promisify(execFile)(process.execPath, [outfile], { timeout })).stdout)
+  return outfile
 }
