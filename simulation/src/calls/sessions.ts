@@ -44,10 +44,10 @@ export class Sessions {
     return formOf(step, save, renew, save, save, renew, save, save, renew, save, destroy)()
   }
 
-  /** Reads the session for the last time. */
-  async check(): Promise<void> {
+  /** Reads the session without changing it. All clients must agree on their final reads. */
+  async check(isFinal: boolean): Promise<void> {
     const key = this.#cookie
-    if (key !== undefined) await this.#read(key, true)
+    if (key !== undefined) await this.#read(key, isFinal)
   }
 
   /** The session ID from the user's last successful sign-in, on any client. */
