@@ -22,7 +22,7 @@ import type { ReplicaSet } from '../replicas/replica-set.js'
 
 export class TakeReceipt {
   /** Whether a copy has found that another client took the same entry. */
-  isLost = false
+  hasRivalWon = false
   readonly #record: Write
   /** The replicas after the coordinator. A rival on an earlier one concedes to this client, so they never both lose. */
   #witnesses: readonly Replica[] = []
@@ -62,7 +62,7 @@ export class TakeReceipt {
       onOutcome: async (_, outcome) => {
         const receipt = await checking
         if ('error' in receipt) return copy.onWriteError(replica, receipt.error, true)
-        this.isLost ||= receipt.kind === 'newer' && compareVersions(receipt.version, this.own) !== 0
+        this.hasRivalWon ||= receipt.kind === 'newer' && compareVersions(receipt.version, this.own) !== 0
         copy.onOutcome(replica, outcome)
       },
       onWriteError: (_, error, mayHaveRun) => copy.onWriteError(replica, error, mayHaveRun),
