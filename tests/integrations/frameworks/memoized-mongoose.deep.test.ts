@@ -8,7 +8,7 @@ import { memoize } from '@mtaio/decorators'
 import type { CreateCacheOptions } from '@mtaio/distributed'
 import { beforeEach, describe, expect, it, vi } from 'vitest'
 import { blockWith, evaluate } from '../../repository/docs/printed.js'
-import { runRecipe } from '../../repository/docs/run-recipe.js'
+import { runRecipe, spanWith } from '../../repository/docs/run-recipe.js'
 import { BACKENDS, missJoinAndHit, openBackend } from './library-backends.js'
 
 const mongoose = createRequire(import.meta.url)('mongoose')
@@ -22,6 +22,7 @@ const ROWS: Row[] = [
   { _id: new ObjectId(), name: 'Bob', age: 40, password: 'secret', joined: new Date(0) },
   { _id: new ObjectId(), name: 'Cy', age: 20, password: 'secret' },
 ]
+ROWS[2].boss = ROWS[0]._id
 /** Only queries with a session see this row. */
 const UNCOMMITTED: Row = { _id: new ObjectId(), name: 'Eve', age: 50 }
 const SORTS: [Sort, string[]][] = [
@@ -31,13 +32,14 @@ const SORTS: [Sort, string[]][] = [
   [{ age: 1, name: 1 }, ['Cy', 'Ada', 'Bob']],
 ]
 
+const matches = (value: unknown, condition: any) => (condition.$in ?? [condition]).map(String).includes(String(value))
 const find = vi.fn(
   (filter: Row, { sort, projection, session }: { sort?: Sort; projection?: Row; session?: object }) => {
     // No two rows tie, so the first field decides the order.
     const [field, direction] = Object.entries(sort ?? {})[0] ?? ['name', 1]
     const isSelected = (name: string) => projection === undefined || name === '_id' || name in projection
     const rows = (session ? [...ROWS, UNCOMMITTED] : ROWS)
-      .filter((row) => Object.keys(filter).every((name) => String(row[name]) === String(filter[name])))
+      .filter((row) => Object.keys(filter).every((name) => matches(row[name], filter[name])))
       .sort((a, b) => (a[field] > b[field] ? direction : -direction))
       .map((row) => Object.fromEntries(Object.entries(row).filter(([name]) => isSelected(name))))
     return { toArray: async () => rows }
@@ -45,7 +47,8 @@ const find = vi.fn(
 )
 beforeEach(() => void find.mockClear())
 
-const fields = { name: String, age: Number, password: String, balance: 'Decimal128', joined: Date }
+const boss = { type: 'ObjectId', ref: 'User' }
+const fields = { name: String, age: Number, password: String, balance: 'Decimal128', joined: Date, boss }
 const User = mongoose.model('User', new mongoose.Schema(fields, { autoCreate: false, autoIndex: false }))
 User.collection.find = find
 
@@ -140,6 +143,16 @@ describe.each(BACKENDS)('Mongoose on %s', (backend) => {
         expect(Object.keys(rows[0])).toEqual(['_id', 'name', 'age'])
       }
       expect(find).toHaveBeenCalledTimes(SORTS.length)
+    })
+
+    it("omits a populated document's password only if it has its own selection", async () => {
+      const findUsers = await start()
+      const filter = { name: 'Cy' }
+      const populate = await evaluate(`return ${spanWith('values.md', "select: '")}`, {})
+      const expected = [{ _id: ROWS[2]._id, name: 'Cy', age: 20, boss: { _id: ROWS[0]._id, name: 'Ada' } }]
+      expect(await missJoinAndHit(() => findUsers({ filter, populate }))).toEqual(Array(4).fill(expected))
+      expect(await User.find(filter).select('name age').populate(populate).lean()).toEqual(expected)
+      expect(await findUsers({ filter, populate: 'boss' })).toMatchObject([{ boss: { password: 'secret' } }])
     })
 
     it('neither stores nor reads cached rows in a session', async () => {
