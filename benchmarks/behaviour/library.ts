@@ -30,6 +30,14 @@ export interface Subject {
   close?(): Awaitable<unknown>
 }
 
+/** One entry with one tag. */
+export interface TaggedEntry {
+  /** Returns the cached value, or loads and caches it. */
+  read(): Promise<unknown>
+  /** Invalidates the entry by its tag. */
+  invalidate(): Promise<unknown>
+}
+
 export type Memoized = (...args: unknown[]) => unknown
 
 export interface Library {
@@ -52,6 +60,8 @@ export interface Library {
   memoize?(fn: Memoized): Awaitable<Memoized>
   /** Memoizes two functions in the same cache, if the library allows that. */
   memoizeBoth?(one: Memoized, other: Memoized): Awaitable<readonly [Memoized, Memoized]>
+  /** Opens a cache with tags enabled, in which `load` fills an entry that has `tag`. */
+  tagged?(tag: string, load: () => Promise<unknown>): Awaitable<TaggedEntry>
   /** A cache on the Redis server at `url`, through the library's usual driver. */
   onRedis?(url: URL): Subject
   /** Like `onRedis`, but commands fail during an outage instead of waiting in the client's offline queue. */

@@ -16,6 +16,11 @@ export const libraries: Library[] = [
         new BentoCache({ default: 'memory', stores: { memory }, ...(ttl !== undefined && { ttl }) }) as never,
       )
     },
+    tagged(tag, factory) {
+      const cache = new BentoCache({ default: 'memory', stores: { memory: bentostore().useL1Layer(memoryDriver()) } })
+      const tags = [tag]
+      return { read: () => cache.getOrSet({ key: 'k', factory, tags }), invalidate: () => cache.deleteByTag({ tags }) }
+    },
     onRedis: (url) => onRedis(url),
     withoutOfflineQueue: (url) => onRedis(url, { enableOfflineQueue: false }),
     withTimeout(ms) {

@@ -18,6 +18,10 @@ export const libraries: Library[] = [
         cache.wrap(async (...args: unknown[]) => other(...args), {}) as Memoized,
       ]
     },
+    tagged(tag, load) {
+      const cache = new Cacheable({ tags: true })
+      return { read: () => cache.getOrSet('k', load, { tags: [tag] }), invalidate: () => cache.tags.invalidateTag(tag) }
+    },
     onRedis: (url) => subjectOf(new Cacheable({ secondary: new KeyvRedis(url.href) })),
     withoutOfflineQueue: (url) => subjectOf(new Cacheable({ secondary: createKeyvNonBlocking(url.href) })),
     withTimeout: (ms) => withLoaderTimeout(subjectOf(new Cacheable()), ms),

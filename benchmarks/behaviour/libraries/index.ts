@@ -12,6 +12,7 @@ const FILES: Record<string, () => Promise<{ libraries: Library[] }>> = {
   'cache-manager': () => import('./cache-manager.js'),
   cacheable: () => import('./cacheable.js'),
   bentocache: () => import('./bentocache.js'),
+  'async-cache-dedupe': () => import('./async-cache-dedupe.js'),
 }
 
 export const OURS: readonly string[] = ['TTLCache', 'withCache', 'DistributedCache']

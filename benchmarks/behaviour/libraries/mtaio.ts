@@ -3,7 +3,7 @@ import { type Cache, TTLCache } from '@mtaio/core'
 import { withCache } from '@mtaio/decorators'
 import { CacheNode, DistributedCache } from '@mtaio/distributed'
 import type { FakeTime } from '../fake-time.js'
-import type { Library, Memoized, OpenOptions, Subject } from '../library.js'
+import type { Library, Memoized, OpenOptions, Subject, TaggedEntry } from '../library.js'
 
 const local: Library = {
   name: 'TTLCache',
@@ -12,6 +12,7 @@ const local: Library = {
   ttl: 'set',
   removals: true,
   open: (options, time) => subjectOf(localCache(options, time)),
+  tagged: (tag, load) => taggedEntryIn(new TTLCache<unknown>(), tag, load),
   withTimeout: (ms, time) => subjectOf(localCache({}, time, ms)),
   listening(listener) {
     const cache = new TTLCache<unknown>()
@@ -45,6 +46,7 @@ const distributed: Library = {
   ttl: 'set',
   note: 'over one embedded CacheNode; for outages, over Redis',
   open: async (options, time) => closableSubjectOf(await cluster(options, time)),
+  tagged: async (tag, load) => taggedEntryIn((await cluster({})).cache, tag, load),
   withTimeout: async (ms, time) => closableSubjectOf(await cluster({}, time, ms)),
   onRedis: (url) => subjectOf(new DistributedCache({ nodes: url.href })),
   async listening(listener) {
@@ -104,6 +106,10 @@ function subjectOf(cache: TTLCache<unknown> | DistributedCache<unknown>): Subjec
     keys: () => cache.keys(),
     getOrSet: (key, load) => cache.getOrSet(key, async () => load()),
   }
+}
+
+function taggedEntryIn(cache: Cache<unknown>, tag: string, load: () => Promise<unknown>): TaggedEntry {
+  return { read: () => cache.getOrSet('k', load, { tags: [tag] }), invalidate: () => cache.deleteByTag(tag) }
 }
 
 function memoizedSubjectOf(cache: Cache<unknown>): Subject {

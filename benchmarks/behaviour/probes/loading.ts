@@ -67,6 +67,29 @@ export const probes: Probe[] = [
     },
   },
   {
+    id: 'fill-after-tag',
+    title: 'its tag is invalidated while its load is in flight',
+    async run(library) {
+      const slow = slowLoad()
+      let load = slow.load
+      const entry = await library.tagged?.('prices', () => load())
+      if (!entry) return undefined
+      const loading = entry.read()
+      await slow.began
+      load = async () => 'fresh'
+      await entry.invalidate()
+      // BentoCache compares timestamps, so its result would vary within one millisecond.
+      await sleep(5)
+      slow.finish('stale')
+      await loading
+      await sleep(5)
+      if ((await entry.read()) === 'fresh') return 'not cached'
+      // An adapter whose tags never work would otherwise look like a lost race.
+      await entry.invalidate()
+      return (await entry.read()) === 'fresh' ? 'stale' : 'tag ignored'
+    },
+  },
+  {
     id: 'fill-after-set',
     title: 'set while its load is in flight',
     run: async (library) => {
