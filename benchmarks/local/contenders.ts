@@ -154,6 +154,27 @@ export const CONTENDERS: Readonly<Record<string, Contender>> = {
       }
     },
   },
+  'async-cache-dedupe': {
+    package: 'async-cache-dedupe',
+    eviction: 'LRU',
+    note: '`getOrSet` by `define`, without `invalidation`, which slows down evictions',
+    async load() {
+      const { createCache } = await import('async-cache-dedupe')
+      const open = (size: number, load: Load) =>
+        createCache({ ttl: TTL_SECONDS, storage: { type: 'memory', options: { size } } }).define('find', load)
+      return {
+        async(size) {
+          // `get` and `set` need the name of a defined function, but never call it.
+          const cache = open(size, (key) => Promise.reject(new Error(`unexpectedly loaded ${key}`)))
+          return {
+            get: (key) => cache.get('find', key),
+            set: (key, value) => cache.set('find', key, value, TTL_SECONDS),
+          }
+        },
+        loading: (size, load) => open(size, load).find,
+      }
+    },
+  },
   'cache-manager': {
     package: 'cache-manager',
     eviction: 'LRU, approximate',

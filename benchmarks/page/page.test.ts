@@ -3,8 +3,9 @@ import { expect, it } from 'vitest'
 import { generatedFiles } from './page.js'
 
 const root = new URL('../../', import.meta.url)
+const files = generatedFiles(root)
 
-it.each(Object.entries(generatedFiles(root)))(
+it.each(Object.entries(files))(
   '%s matches the stored benchmark results (regenerate with `npm run bench -- page`)',
   (path, content) => {
     expect(readFileSync(new URL(path, root), 'utf8')).toBe(content)
@@ -12,3 +13,7 @@ it.each(Object.entries(generatedFiles(root)))(
     expect(content).not.toMatch(/(?<!`)(NaN|undefined)/)
   },
 )
+
+it.each(['README.md', 'docs/performance.md'])('%s has a measured figure in every table cell', (path) => {
+  expect(files[path].split('\n').filter((line) => /\| +– +\|/.test(line))).toEqual([])
+})

@@ -4,7 +4,7 @@ import { type Bar, barChart, type Panel } from '../report/bar-chart.js'
 import { bytes } from '../report/numbers.js'
 import { acrossSizes, type Cell, OPERATION_TITLES, type RedisResults } from './results.js'
 
-const SHOWN = ['mtaio', 'node-redis', 'BentoCache']
+const SHOWN = ['mtaio', 'node-redis', 'BentoCache', 'async-cache-dedupe']
 
 export function chartOf({ suites, environment }: Saved<RedisResults>): string {
   const groups = acrossSizes(suites.server!)
@@ -15,7 +15,8 @@ export function chartOf({ suites, environment }: Saved<RedisResults>): string {
     notes: [
       'Calls per second; longer is faster. ioredis (auto-pipelined) and node-redis run GET and SET with JSON, and have no tags.',
       `A bar is the geometric mean over values of ${sizes}. The line below it spans the worst size and the best.`,
-      `${versions.join(', ')}; ${environment.machine}`,
+      versions.join(', '),
+      environment.machine,
     ],
     baseline: { value: 1, label: 'ioredis' },
     panels: groups.map(panelOf),
