@@ -1,4 +1,9 @@
-import { createCache, type StorageInputMemory, type StorageInputRedis } from 'async-cache-dedupe'
+import {
+  createCache,
+  type StorageInputMemory,
+  type StorageInputRedis,
+  type StorageRedisOptions,
+} from 'async-cache-dedupe'
 import { Redis } from 'ioredis'
 import type { Library, Subject } from '../library.js'
 import { withLoaderTimeout } from './loader-timeout.js'
@@ -38,7 +43,8 @@ export const libraries: Library[] = [
 
 function onRedis(url: URL, enableOfflineQueue: boolean): Subject {
   const client = new Redis(url.href, { enableOfflineQueue }).on('error', () => {})
-  return subjectOn({ type: 'redis', options: { client } })
+  // async-cache-dedupe's types refer to the workspace's other version of ioredis.
+  return subjectOn({ type: 'redis', options: { client: client as unknown as StorageRedisOptions['client'] } })
 }
 
 function subjectOn(storage: StorageInputMemory | StorageInputRedis, defaultTtl: number = TTL_SECONDS): Subject {
