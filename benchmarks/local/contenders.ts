@@ -2,6 +2,7 @@
  * The in-process caches to compare, used as published and through their documented APIs. Every entry has a TTL if the
  * library supports TTLs. Each library is imported only by the process that measures it.
  */
+import type { Keyv } from 'keyv'
 import { DEFAULT_WORKLOAD } from './workload.js'
 
 export interface Value {
@@ -181,14 +182,8 @@ export const CONTENDERS: Readonly<Record<string, Contender>> = {
     note: 'over Keyv over quick-lru, no serialization',
     async load() {
       const { createCache } = await import('cache-manager')
-      const { Keyv } = await import('keyv')
-      const { default: QuickLRU } = await import('quick-lru')
-      const open = (maxSize: number) => {
-        const keyv = new Keyv({ store: new QuickLRU({ maxSize }), ttl: TTL_MS })
-        keyv.serialize = undefined
-        keyv.deserialize = undefined
-        return createCache({ stores: [keyv], ttl: TTL_MS })
-      }
+      const openKeyv = await loadKeyv()
+      const open = (maxSize: number) => createCache({ stores: [openKeyv(maxSize)], ttl: TTL_MS })
       return {
         async: (maxSize) => open(maxSize) as AsyncCache,
         loading(maxSize, load) {
@@ -198,6 +193,35 @@ export const CONTENDERS: Readonly<Record<string, Contender>> = {
       }
     },
   },
+  cacheable: {
+    package: 'cacheable',
+    eviction: 'LRU, approximate',
+    note: 'over Keyv over quick-lru, no serialization, without `tags`',
+    async load() {
+      const { Cacheable } = await import('cacheable')
+      const openKeyv = await loadKeyv()
+      const open = (maxSize: number) => new Cacheable({ primary: openKeyv(maxSize), ttl: TTL_MS })
+      return {
+        async: open,
+        loading(maxSize, load) {
+          const cache = open(maxSize)
+          return (key) => cache.getOrSet(key, () => load(key)) as Promise<Value>
+        },
+      }
+    },
+  },
+}
+
+/** Returns a function that opens a size-limited Keyv store, which skips serialization and key prefixes for speed. */
+export async function loadKeyv(): Promise<(maxSize: number) => Keyv> {
+  const { Keyv } = await import('keyv')
+  const { default: QuickLRU } = await import('quick-lru')
+  return (maxSize) => {
+    const keyv = new Keyv({ store: new QuickLRU({ maxSize }), ttl: TTL_MS, useKeyPrefix: false })
+    keyv.serialize = undefined
+    keyv.deserialize = undefined
+    return keyv
+  }
 }
 
 /** Uses mtaio's built package, with all of its validation, hooks, and counters. */

@@ -36,6 +36,19 @@ describe('a Redis benchmark workload', () => {
     await expect(measure({ ...mapClient(), ...broken }, operation)).rejects.toThrow(message)
   })
 
+  it('tunes the client for the number of calls in flight before the first call', async () => {
+    const steps: unknown[] = []
+    const client: Client = {
+      ...mapClient(),
+      tune: (inFlight) => steps.push(inFlight),
+      set: async () => steps.push('set'),
+    }
+    const workload = new Workload(client, 'set', 200, 'rows')
+    await workload.run(2, 60_000, 2)
+    await workload.run(1, 60_000, 1)
+    expect(steps).toEqual([2, 'set', 'set', 1, 'set'])
+  })
+
   it('fails if a value loses a field', async () => {
     const client = mapClient()
     const lossy: Client = { ...client, set: (key, value) => client.set(key, { ...value, orders: [] }) }

@@ -67,6 +67,7 @@ export class Workload {
    * @throws Error if a call fails, returns the wrong value, or loads unexpectedly
    */
   async run(inFlight: number, ms: number, maxCalls: number): Promise<Slice> {
+    this.client.tune?.(inFlight)
     const call = this.#callOf(this.operation)
     const isRead = !this.#isWrite
     if (!isRead) this.#shift++
