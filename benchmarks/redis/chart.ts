@@ -4,7 +4,7 @@ import { type Bar, barChart, type Panel } from '../report/bar-chart.js'
 import { bytes } from '../report/numbers.js'
 import { acrossSizes, type Cell, OPERATION_TITLES, type RedisResults } from './results.js'
 
-const SHOWN = ['mtaio', 'node-redis', 'BentoCache', 'async-cache-dedupe']
+const SHOWN = ['mtaio', 'node-redis', 'BentoCache', 'async-cache-dedupe', 'cacheable']
 
 export function chartOf({ suites, environment }: Saved<RedisResults>): string {
   const groups = acrossSizes(suites.server!)
@@ -13,7 +13,7 @@ export function chartOf({ suites, environment }: Saved<RedisResults>): string {
   return barChart({
     title: 'Speed on one Redis server relative to hand-written code',
     notes: [
-      'Calls per second; longer is faster. ioredis (auto-pipelined) and node-redis run GET and SET with JSON, and have no tags.',
+      'Calls per second; longer is faster. ioredis and node-redis run GET and SET with JSON, and have no tags.',
       `A bar is the geometric mean over values of ${sizes}. The line below it spans the worst size and the best.`,
       versions.join(', '),
       environment.machine,
