@@ -102,9 +102,10 @@ export class Application {
 
   #memoized(timeout: number | undefined): Memoized {
     const find: Find = (key, signal) => this.query([key], signal)
+    const resultTags = this.plan.tagging === 'setTags' ? () => [TAG] : undefined
     const memoized =
       this.#memoizedByTimeout.get(timeout) ??
-      memoize(this.#cache, find, { namespace: 'find', timeout, tags: this.#tags })
+      memoize(this.#cache, find, { namespace: 'find', timeout, tags: this.#tags, resultTags })
     this.#memoizedByTimeout.set(timeout, memoized)
     return memoized
   }

@@ -73,7 +73,7 @@ export function drawPlan(random: SeededRandom): Plan {
   const api = random.pick(APIS)
   const incident = random.weighted(INCIDENTS)
   const callers = random.pick(api === 'memoize' ? WITHOUT_SIGNAL : (Object.keys(CALLERS) as Callers[]))
-  const tagging = random.pick(['none', 'tags', api.startsWith('memoize') ? 'tags' : 'setTags'] as const)
+  const tagging = random.pick(['none', 'tags', 'setTags'] as const)
   const ttl = random.pick([2000, 15_000])
   // Only a `timeout` replaces a hung background refresh (docs/rare-cases.md).
   const canRefresh = !incident.includes('hang') || !WITHOUT_TIMEOUT.includes(callers)
