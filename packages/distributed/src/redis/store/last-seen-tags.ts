@@ -3,6 +3,7 @@
  * them in advance lets it fetch that information along with the entry. A wrong guess only costs a second round trip.
  */
 import { RecentMap } from '@mtaio/core/engine'
+import { MAX_TAGS } from '../format/envelope.js'
 
 /** The approximate memory limit: enough for 50,000 to 100,000 keys with one short tag each. */
 const MAX_BYTES = 24 * 1024 * 1024
@@ -17,7 +18,8 @@ export class LastSeenTags {
   }
 
   note(key: string, tags: readonly string[]): void {
-    if (tags.length === 0) {
+    // An entry with too many tags is never stored.
+    if (tags.length === 0 || tags.length > MAX_TAGS) {
       if (!this.#tags.isEmpty) this.#tags.delete(key)
       return
     }
