@@ -33,9 +33,14 @@ export class SessionOperations<T> {
   ) {}
 
   /** Atomically replaces a live value, and stores nothing if the key is missing. */
-  replace(key: string, change: (stored: T) => T, ttl?: Duration): Promise<RenewableRead<T> | undefined> {
+  replace(
+    key: string,
+    change: (stored: T) => T,
+    ttl?: Duration,
+    renewable?: RenewableRead<T>,
+  ): Promise<RenewableRead<T> | undefined> {
     return this.handle.change(async (call) => {
-      const stored = await this.state.writes.replace(key, change, this.#checkTtl(ttl), call)
+      const stored = await this.state.writes.replace(key, change, this.#checkTtl(ttl), call, renewable?.seen)
       return stored && this.#renewableReadOf(key, stored)
     })
   }

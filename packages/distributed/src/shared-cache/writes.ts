@@ -32,8 +32,8 @@ export interface EntrySnapshot<T> {
   readonly value: T
   readonly expiresAt: number
   /**
-   * The store's raw read result, if it has the state that a compare-and-set needs (`purpose: 'change'`). `touch` can
-   * reuse it instead of reading again.
+   * The store's raw read result, if it has the state that a compare-and-set needs (`purpose: 'change'`). `touch` and
+   * `replace` can reuse it instead of reading again.
    */
   readonly found?: Lookup | undefined
 }
@@ -174,14 +174,15 @@ export class Writes<T> {
     change: (stored: T) => T,
     ttlMs: number,
     call: StoreCall,
+    seen?: EntrySnapshot<T>,
   ): Promise<EntrySnapshot<T> | undefined> {
     const apply = (draft: Draft): EntrySnapshot<T> | undefined => {
       if (!draft.isLive) return undefined
-      const value = change(draft.value() as T)
+      const value = change(liveValueOf(draft, seen))
       draft.set(this.entries.encode(key, value), { ttlMs })
       return { value, expiresAt: draft.entry!.expiresAt }
     }
-    const stored = await this.#update(key, { needsValue: true, apply }, call)
+    const stored = await this.#update(key, { needsValue: true, seen: seen?.found, apply }, call)
     if (stored !== undefined) this.#stored(key, stored.value)
     return stored
   }
@@ -206,12 +207,8 @@ export class Writes<T> {
     call: StoreCall,
     seen?: EntrySnapshot<T>,
   ): Promise<boolean> {
-    const apply = (draft: Draft): boolean => {
-      if (!draft.isLive) return false
-      // The entry of a reused read may still be encrypted or compressed, so the draft can't decode it.
-      const value = seen !== undefined && draft.entry === seen.found?.entry ? seen.value : (draft.value() as T)
-      return test(value) && draft.touch(ttlMs, renewalTolerance(ttlMs, call))
-    }
+    const apply = (draft: Draft): boolean =>
+      draft.isLive && test(liveValueOf(draft, seen)) && draft.touch(ttlMs, renewalTolerance(ttlMs, call))
     return this.#update(key, { needsValue: true, seen: seen?.found, apply }, call)
   }
 
@@ -279,6 +276,11 @@ export class Writes<T> {
  */
 function renewalTolerance(ttlMs: number, call: StoreCall): number {
   return call.isOriginal ? Math.min(MAX_RENEWAL_TOLERANCE, ttlMs * RENEWAL_TOLERANCE_FRACTION) : 0
+}
+
+/** The entry of a reused read may still be encrypted or compressed, so the draft can't decode it. */
+function liveValueOf<T>(draft: Draft, seen: EntrySnapshot<T> | undefined): T {
+  return seen !== undefined && draft.entry === seen.found?.entry ? seen.value : (draft.value() as T)
 }
 
 function throwIfFailed(operation: string, keys: readonly string[], { byKey: failed }: Failures): void {
