@@ -221,3 +221,25 @@ it.each<[string, (cache: SimulatedCache) => Promise<unknown>, string | undefined
     ])
   }),
 )
+
+it("deleteByPrefix doesn't trust the old tombstones in a restarted replica's snapshot", () =>
+  onStandalone({ servers: 2 }, async ({ testbed, cache, second }) => {
+    const entries = manyEntries(1000)
+    await cache.deleteMany(entries.keys())
+    second.takeSnapshot()
+    await cache.setMany(entries)
+    second.restartFromSnapshot()
+    await cache.deleteByPrefix('entry ')
+    await testbed.sleep(3000)
+    expect([...(await cache.getMany(entries.keys())).values()].filter(Boolean)).toHaveLength(0)
+  }))
+
+it("reads don't trust the old tombstones in a restarted replica's snapshot", () =>
+  onStandalone({ servers: 2 }, async ({ cache, second }) => {
+    const entries = manyEntries(100)
+    await cache.deleteMany(entries.keys())
+    second.takeSnapshot()
+    await cache.setMany(entries)
+    second.restartFromSnapshot()
+    for (const key of entries.keys()) expect(await cache.has(key)).toBe(true)
+  }))
