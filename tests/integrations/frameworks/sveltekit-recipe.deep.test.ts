@@ -47,7 +47,7 @@ const FILES = {
   'src/routes/rename/[slug]/+server.js': `import { getByParams, renamePost } from '/src/posts.server'
     export async function POST({ params: { slug }, request }) {
       await renamePost(slug, await request.json())
-      await getByParams.invalidate({ slug })
+      await getByParams.invalidate({ slug }).catch(console.error)
       return new Response()
     }`,
   ...page('posts/[slug]', `return (${spanWith('frameworks.md', 'await getPost(')}) ?? error(404)`),
@@ -151,7 +151,7 @@ it.runIf(KINDS.includes('Redis'))('SvelteKit exits on SIGTERM under load, and su
   const { read, rename } = await startApplication(redis)
   expect(await read('/posts/tea')).toBe(post)
   await redis.stop()
-  expect(await rename('tea', 'Chai')).toBe(500)
+  expect(await rename('tea', 'Chai')).toBe(200)
   expect(await read('/posts/tea')).toMatch(/^Chai /)
 })
 
