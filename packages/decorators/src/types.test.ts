@@ -168,6 +168,21 @@ describe('decorator option types', () => {
     withCache(anything, { ttl: (given: Token) => given.expires_in })(findUser)
   })
 
+  it("require resultTags to accept the function's result and return strings, and only on readers", () => {
+    withCache(users, { resultTags: (user) => [user.name] })(findUser)
+    withCache(anything, { resultTags: async (user: User) => [user.name] as const })(findUser)
+    // @ts-expect-error: a user is no token
+    withCache(anything, { resultTags: (given: Token) => [`${given.expires_in}`] })(findUser)
+    // @ts-expect-error: tags are strings
+    withCache(users, { resultTags: (user) => [user.name.length] })(findUser)
+    // @ts-expect-error: the tags must be in an array
+    withCache(users, { resultTags: (user) => user.name })(findUser)
+    // @ts-expect-error: only a load can store result tags
+    expect(() => cachePut(users, { namespace: 'find', resultTags: () => [] })).toThrow('resultTags')
+    // @ts-expect-error: only a load can store result tags
+    expect(() => cacheEvict(users, { namespace: 'find', resultTags: () => [] })).toThrow('resultTags')
+  })
+
   it('accept a WithCacheOptions variable, and reject misspelled options', () => {
     const options: WithCacheOptions<User> = { ttl: '5m' }
     withCache(users, options)(findUser)
