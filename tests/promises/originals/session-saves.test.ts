@@ -4,6 +4,7 @@ import type { Cache } from '@mtaio/core'
 import { SessionStore } from '@mtaio/core/express-session'
 import { expect, it } from 'vitest'
 import { onOneServer } from '#kit/simulated/one-server.js'
+import { inScenario, ONE_SERVER, REDIS_CLUSTER } from '#kit/simulated/scenario.js'
 import { inVirtualTime } from '#kit/simulated/virtual-time.js'
 
 const SESSION = { cookie: {}, user: 'ada' }
@@ -65,6 +66,37 @@ it.each([
     expect([isSaved, (await second.get('id')).cart]).toEqual([true, 'tea'])
   }),
 )
+
+it.each([ONE_SERVER, REDIS_CLUSTER])('on $name, a request that follows a redirect sees the unawaited save', (where) =>
+  inScenario(where, async ({ testbed, cache, other }) => {
+    const [first, second] = [storeOf(cache), storeOf(other)]
+    await first.set('id', SESSION)
+    testbed.network.useLink({ roundTrip: 40, operationTimeout: 2000 })
+    for (const cart of ['tea', 'coffee', 'milk']) {
+      const saving = first.set('id', Object.assign(await first.get('id'), { cart }))
+      // The browser follows the redirect in less than a round trip to Redis.
+      await testbed.sleep(5)
+      expect(await second.get('id')).toMatchObject({ cart })
+      await saving
+    }
+  }),
+)
+
+it('keeps only the latest 1,000 reads, because a WebSocket never saves its session', () =>
+  onOneServer({}, async ({ cache, node }) => {
+    const store = storeOf(cache)
+    const ids = Array.from({ length: 1001 }, (_, i) => `id ${i}`)
+    await Promise.all(ids.map((id) => store.set(id, SESSION)))
+    const oldest = await store.get('id 0')
+    const [second] = await Promise.all(ids.slice(1).map((id) => store.get(id)))
+    const firstCommandOf = async (id: string, session: object) => {
+      const names: unknown[] = []
+      node.mishapOf = (command) => void (command.includes(`mtaio/app/session:${id}`) && names.push(command[0]))
+      await store.set(id, session)
+      return names[0]
+    }
+    expect([await firstCommandOf('id 1', second), await firstCommandOf('id 0', oldest)]).toEqual(['EVALSHA', 'MGET'])
+  }))
 
 it("a request in flight doesn't restore a session that was expired", () =>
   onOneServer({}, async ({ cache, other }) => {

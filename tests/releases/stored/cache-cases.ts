@@ -56,6 +56,12 @@ async function callMemoized(cache: any, load: Load, prefix: string): Promise<str
   return [...results, await byId({ id: 7 }), await named('1'), await new Users().find('7')]
 }
 
+/** Calls a memoized function that returns `name`, and is tagged by its result. */
+async function findTagged(cache: any, load: Load, name: string): Promise<string> {
+  const { memoize } = await load('@mtaio/decorators')
+  return memoize(cache, async () => name, { namespace: 'tagged', resultTags: (found: string) => [`name:${found}`] })()
+}
+
 const SPREAD = Object.fromEntries(Array.from({ length: 12 }, (_, n) => [n < 9 ? `key:${n}` : `{cart}:${n}`, n]))
 
 export const CACHE_CASES: Record<string, StoredCase> = {
@@ -168,6 +174,15 @@ export const CACHE_CASES: Record<string, StoredCase> = {
     write: async (cache, load) => void (await callMemoized(cache, load, 'recorded')),
     read: (cache, load) => callMemoized(cache, load, 'computed again'),
     expected: Array.from({ length: ARGUMENTS.length + 3 }, (_, call) => `recorded ${call}`),
+  },
+  'a memoized result with `resultTags`': {
+    write: async (cache, load) => void (await findTagged(cache, load, 'recorded')),
+    async read(cache, load) {
+      const before = await findTagged(cache, load, 'computed again')
+      await cache.deleteByTag('name:recorded')
+      return [before, await findTagged(cache, load, 'computed again')]
+    },
+    expected: ['recorded', 'computed again'],
   },
   'keys that are spread over three servers': {
     servers: 3,

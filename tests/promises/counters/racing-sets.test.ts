@@ -1,0 +1,58 @@
+/**
+ * A `set` can lose to another client's steady increments (docs/counters.md). Each known way to make it win breaks one
+ * of these programs.
+ */
+import { expect, it } from 'vitest'
+import { errorOf } from '#kit/simulated/one-server.js'
+import { inScenario, ONE_SERVER, type Scenario, TWO_REPLICAS } from '#kit/simulated/scenario.js'
+import { carries } from '#kit/simulated/sends.js'
+
+/** Sets a counter from 15 ms away, while a client next to the server keeps incrementing it. */
+async function setBusyCounter({ testbed, cache, other }: Scenario): Promise<void> {
+  const { network } = testbed
+  network.conditions = { ...network.conditions, latency: 15, nearClient: 'other' }
+  let isSetting = true
+  const counting = (async () => {
+    while (isSetting) await other.increment('visits')
+  })()
+  try {
+    await cache.set('visits', 0)
+  } finally {
+    isSetting = false
+    await counting
+  }
+}
+
+it('a set resolves, even if increments overtake each of its attempts', () =>
+  inScenario(ONE_SERVER, async (scenario) => {
+    for (let round = 0; round < 10; round++) await expect(setBusyCounter(scenario)).resolves.toBeUndefined()
+  }))
+
+it("after a set has raced with increments, its client's late write doesn't restore a deleted session", () =>
+  inScenario(ONE_SERVER, async (scenario) => {
+    const { testbed, node, cache, other } = scenario
+    const [mine, theirs] = [cache, other].map((each) => each.namespace('logins', { originals: true }))
+    await mine.set('ada', 'first save')
+    await setBusyCounter(scenario)
+
+    node.mishapOf = (command) => (carries(command, 'late save') ? { delay: 3000 } : undefined)
+    const saving = errorOf(mine.set('ada', 'late save'))
+    await testbed.sleep(50)
+    await theirs.delete('ada')
+    await saving
+    await testbed.sleep(6000)
+    expect(await theirs.get('ada')).toBeUndefined()
+  }))
+
+it('racing sets of a number resolve while the first replica hangs', () =>
+  inScenario(TWO_REPLICAS, async ({ testbed, cache, other, replicasOf }) => {
+    const [first] = replicasOf('heartbeat')
+    await cache.set('heartbeat', 0)
+    first.mishapOf = () => ({ delay: Number.POSITIVE_INFINITY })
+    for (let beat = 1; beat <= 20; beat++) {
+      await Promise.all([cache, other].map((each) => each.set('heartbeat', beat)))
+      await testbed.sleep(100)
+    }
+    expect(await cache.get('heartbeat')).toBe(20)
+    first.mishapOf = undefined
+  }))
