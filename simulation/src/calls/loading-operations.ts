@@ -32,7 +32,8 @@ export const LOADING_OPERATIONS = {
   fetchMany: (actor, step) => loadByCache(actor, step, step.keys, () => actor.client.cache.fetchMany(step.keys)),
   withCache: callCached,
   refresh(actor, step) {
-    const load = new RecordedLoad(actor.client, [step.key], plainScriptOf(actor, step), { ...step.cached, force: true })
+    const options = { ...cachedOptionsOf(step), force: true }
+    const load = new RecordedLoad(actor.client, [step.key], plainScriptOf(actor, step), options)
     return load.run((run) => cachedFunction(actor, step, run).refresh(idOf(step)))
   },
   invalidate: (actor, step) =>
@@ -100,9 +101,17 @@ function isCheck(): boolean {
   return scopes.current?.check !== undefined
 }
 
-/** Returns the script for a decorated function, which has no load context and so can't set tags or a TTL. */
+/**
+ * Returns the script for a decorated function. It has no load context, so it can't set a TTL, and only `resultTags` can
+ * add tags.
+ */
 function plainScriptOf(actor: Actor, step: Step): LoadScript {
-  return { ...scriptOf(actor, step), lateTags: undefined, lateTtl: undefined, isDecorated: true }
+  return { ...scriptOf(actor, step), lateTags: step.resultTags, lateTtl: undefined, isDecorated: true }
+}
+
+/** Returns the options that a decorated function loads with. With `resultTags`, it only accepts its own entries. */
+function cachedOptionsOf({ cached, resultTags }: Step): GetOrSetOptions {
+  return resultTags === undefined ? cached : { ...cached, fingerprint: 'resultTags' }
 }
 
 function optionsOf(actor: Actor, step: Step): GetOrSetOptions {
@@ -137,18 +146,20 @@ function callCached(actor: Actor, step: Step): Reads {
   const script = { ...plainScriptOf(actor, step), isPrivate: step.load.isPrivate || !isUsed }
   // A call that bypasses the cache because of `when` can't be aborted.
   const { signal } = isUsed ? optionsOf(actor, step) : step.cached
-  return new RecordedLoad(actor.client, [step.key], script, step.cached).run((load) =>
+  return new RecordedLoad(actor.client, [step.key], script, cachedOptionsOf(step)).run((load) =>
     cachedFunction(actor, step, load, isUsed)(idOf(step), signal),
   )
 }
 
 /** Returns the `withCache` function for the step's key. */
 function cachedFunction({ client }: Actor, step: Step, load?: ScriptedLoad, isUsed = true) {
+  const { resultTags } = step
   const { tags, ...options } = step.cached
   const decorate = withCache(client.cache, {
     ...options,
     ...keyOptionsOf(step),
     tags: tags && tagsOptionOf(step, tags),
+    resultTags: resultTags && (() => resultTags),
     when: () => isUsed,
     unless: (result) => load !== undefined && step.load.outcome === 'noStore' && isValueOf(step, result),
   })
