@@ -7,10 +7,10 @@ import { errorOf } from '#kit/simulated/one-server.js'
 import { inScenario, ONE_SERVER, type Scenario, TWO_REPLICAS } from '#kit/simulated/scenario.js'
 import { carries } from '#kit/simulated/sends.js'
 
-/** Sets a counter from 15 ms away, while a client next to the server keeps incrementing it. */
+/** Sets a counter from 30 ms away, while a client next to the server keeps incrementing it. */
 async function setBusyCounter({ testbed, cache, other }: Scenario): Promise<void> {
   const { network } = testbed
-  network.conditions = { ...network.conditions, latency: 15, nearClient: 'other' }
+  network.conditions = { ...network.conditions, latency: 30, nearClient: 'other' }
   let isSetting = true
   const counting = (async () => {
     while (isSetting) await other.increment('visits')
@@ -30,9 +30,10 @@ it('a set resolves, even if increments overtake each of its attempts', () =>
 
 it("after a set has raced with increments, its client's late write doesn't restore a deleted session", () =>
   inScenario(ONE_SERVER, async (scenario) => {
-    const { testbed, node, cache, other } = scenario
-    const [mine, theirs] = [cache, other].map((each) => each.namespace('logins', { originals: true }))
-    await mine.set('ada', 'first save')
+    const { testbed, node, cache, newClient } = scenario
+    // The logout comes from a third client, which hasn't seen the counter's versions.
+    const [mine, theirs] = [cache, newClient()].map((each) => each.namespace('logins', { originals: true }))
+    await theirs.set('ada', 'first save')
     await setBusyCounter(scenario)
 
     node.mishapOf = (command) => (carries(command, 'late save') ? { delay: 3000 } : undefined)
