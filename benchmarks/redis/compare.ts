@@ -8,7 +8,7 @@ import type { Cell } from './results.js'
 import type { Contender, Suite } from './suites.js'
 import { type Sample, summarize } from './summarize.js'
 import type { Shape } from './values.js'
-import type { Operation } from './workload.js'
+import { isMiss, type Operation } from './workload.js'
 
 export interface Method {
   readonly rounds: number
@@ -41,28 +41,46 @@ export function measureSuite(suite: Suite, method: Method): Promise<Cell[]> {
 
 async function measureAfterWarmUp(suite: Suite, method: Method): Promise<Cell[]> {
   const comparisons = Object.entries(suite.comparisons) as Comparison[]
-  const everyone = comparisons.flatMap(([, contenders]) => contenders)
-  const clients = everyone.map(({ client }) => client)
+  const clients = comparisons.flatMap(([, contenders]) => contenders.map(({ client }) => client))
   await using deployment = await Deployment.start(suite.servers, clients, method.shape, method.processes)
 
-  // All operations are warmed up first: an application uses several, so V8 cannot specialize its code for one.
-  for (const contender of everyone) {
-    await prepare(deployment, contender, WARM_UP.size)
-    for (const inFlight of suite.inFlight.toReversed()) {
-      await warmUp(deployment, contender, inFlight, { ms: method.warmUpMs ?? UNLIMITED, calls: WARM_UP.calls })
-    }
-  }
+  // Tagged misses leave state behind: mtaio's client caches the new tags, and async-cache-dedupe's shared tags list
+  // every key. Even their warm-up therefore waits until the other operations have been measured.
+  const isLast = ([operation]: Comparison): boolean => operation === 'tagged-cold'
+  const warmedUp = new Set<string>()
   const cells: Cell[] = []
-  for (const [operation, contenders] of comparisons) {
-    console.error(`${suite.title}: ${operation}`)
-    for (const size of suite.sizes) {
-      for (const each of contenders) await prepare(deployment, each, size)
-      for (const inFlight of suite.inFlight) {
-        const limits = { ms: method.ms, calls: UNLIMITED }
-        // The first slice with another size or concurrency adapts buffers and the heap, and doesn't count.
-        for (const each of contenders) await warmUp(deployment, each, inFlight, limits)
-        cells.push(await measureCell(deployment, contenders, { operation, size, inFlight }, limits, method))
+  for (const phase of [comparisons.filter((each) => !isLast(each)), comparisons.filter(isLast)]) {
+    // A phase's operations are all warmed up first: an application uses several, so V8 can't specialize for one.
+    for (const contender of phase.flatMap(([, contenders]) => contenders)) {
+      const name = `${contender.client} ${contender.operation}`
+      if (warmedUp.has(name)) continue
+      warmedUp.add(name)
+      await prepare(deployment, contender, WARM_UP.size)
+      for (const inFlight of suite.inFlight.toReversed()) {
+        await warmUp(deployment, contender, inFlight, { ms: method.warmUpMs ?? UNLIMITED, calls: WARM_UP.calls })
       }
+    }
+    for (const comparison of phase) cells.push(...(await measureOperation(deployment, suite, comparison, method)))
+  }
+  return cells
+}
+
+/** Returns a cell for each of the suite's sizes and concurrency levels. */
+async function measureOperation(
+  deployment: Deployment,
+  suite: Suite,
+  [operation, contenders]: Comparison,
+  method: Method,
+): Promise<Cell[]> {
+  const cells: Cell[] = []
+  console.error(`${suite.title}: ${operation}`)
+  for (const size of suite.sizes) {
+    for (const each of contenders) await prepare(deployment, each, size)
+    for (const inFlight of suite.inFlight) {
+      const limits = { ms: method.ms, calls: UNLIMITED }
+      // The first slice with another size or concurrency adapts buffers and the heap, and doesn't count.
+      for (const each of contenders) await warmUp(deployment, each, inFlight, limits)
+      cells.push(await measureCell(deployment, contenders, { operation, size, inFlight }, limits, method))
     }
   }
   return cells
@@ -126,7 +144,7 @@ async function warmUp(
   { ms, calls }: SliceLimits,
 ): Promise<void> {
   await Promise.all(deployment.workers(client).map((worker) => worker.call('run', operation, inFlight, ms, calls)))
-  if (operation === 'cold') await deployment.deleteColdKeys()
+  if (isMiss(operation)) await deployment.deleteColdKeys()
 }
 
 async function runSlice(
@@ -141,7 +159,7 @@ async function runSlice(
   const { calls, seconds, cpuSeconds } = await worker.call('run', operation, inFlight, limits.ms, limits.calls)
   const after = await deployment.usage()
   await worker.call('verify', operation)
-  if (operation === 'cold') await deployment.deleteColdKeys()
+  if (isMiss(operation)) await deployment.deleteColdKeys()
   return {
     callsPerSecond: calls / seconds,
     clientMicroseconds: (1e6 * cpuSeconds) / calls,

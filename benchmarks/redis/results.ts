@@ -1,7 +1,7 @@
 /** Types and table formatting for the results stored in `results/redis.json`. */
 import { markdownTable } from '../report/markdown-table.js'
 import { bytes, count, digits } from '../report/numbers.js'
-import { type SuiteName, WEIGHED } from './suites.js'
+import { IN_FLIGHT, type SuiteName, TYPICAL_SIZE, WEIGHED } from './suites.js'
 import type { Operation } from './workload.js'
 
 /** Medians over the rounds. Times and commands are per call. */
@@ -47,6 +47,7 @@ export const OPERATION_TITLES: Readonly<Record<Operation, string>> = {
   set: 'set',
   tagged: 'get, two tags',
   'tagged-set': 'set, two tags',
+  'tagged-cold': 'getOrSet, miss, two tags',
   get: 'get',
 }
 
@@ -67,6 +68,22 @@ export function speedTable(cells: readonly Cell[]): string {
 export function acrossSizes(cells: readonly Cell[]): Cell[][] {
   const loadOf = ({ operation, inFlight }: Cell): string => `${operation} ${inFlight}`
   return [...new Set(cells.map(loadOf))].map((load) => cells.filter((cell) => loadOf(cell) === load))
+}
+
+/**
+ * Returns an operation's cells for values of the typical size, in the order of `IN_FLIGHT`.
+ *
+ * @throws Error if one wasn't measured, because a summary would otherwise leave it out unnoticed
+ */
+export function typicalCells(cells: readonly Cell[], operation: Operation): Cell[] {
+  const candidates = cells.filter((cell) => cell.operation === operation && cell.size === TYPICAL_SIZE)
+  return IN_FLIGHT.map((inFlight) => {
+    const cell = candidates.find((each) => each.inFlight === inFlight)
+    if (cell !== undefined) return cell
+    throw new Error(
+      `results/redis.json lacks "${operation}" with ${inFlight} in flight: run \`npm run bench -- redis\``,
+    )
+  })
 }
 
 /** µs per call, as "client + server". */

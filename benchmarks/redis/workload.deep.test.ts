@@ -31,9 +31,38 @@ describe('a Redis benchmark workload', () => {
     ['a read returns another entry', 'get', { get: async () => createUser(0, 2000, 'rows') }, 'another value'],
     ['a stored key is loaded', 'warm', { getOrSet: (_, load) => load() }, 'the number of loads'],
     ['a loaded value is not stored', 'cold', { getOrSet: (_, load) => load() }, 'returned nothing'],
+    ['a tagged value is not stored', 'tagged-cold', { getOrSet: (_, load) => load() }, 'has another value'],
     ['a write is dropped', 'set', { set: async () => {} }, 'has another value'],
   ])('fails if %s', async (_, operation, broken, message) => {
     await expect(measure({ ...mapClient(), ...broken }, operation)).rejects.toThrow(message)
+  })
+
+  it.each<Operation>(['cold', 'tagged-cold'])(
+    'fails if one call of the %s operation skips its loader',
+    async (operation) => {
+      const client = mapClient()
+      let calls = 0
+      const getOrSet: Client['getOrSet'] = async (key, load) =>
+        calls++ === 0 ? createUser(0, 2000, 'rows') : client.getOrSet(key, load)
+      await expect(measure({ ...client, getOrSet }, operation)).rejects.toThrow('the number of loads')
+    },
+  )
+
+  it('gives each tagged miss a new key, a new tag, and a shared tag, even across slices and workloads', async () => {
+    const calls: string[][] = []
+    const client: Client = {
+      ...mapClient(),
+      getOrSet(key, load, tags) {
+        calls.push([key, ...tags!])
+        return load()
+      },
+    }
+    for (const size of [200, 2000]) {
+      const workload = new Workload(client, 'tagged-cold', size, 'rows')
+      for (const inFlight of [1, 64]) await workload.run(inFlight, 60_000, 200)
+    }
+    const distinct = calls[0].map((_, column) => new Set(calls.map((call) => call[column])).size)
+    expect(distinct).toEqual([800, 800, 8])
   })
 
   it('tunes the client for the number of calls in flight before the first call', async () => {

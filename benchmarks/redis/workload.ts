@@ -3,8 +3,11 @@ import assert from 'node:assert/strict'
 import type { Client } from './clients.js'
 import { createUser, type Shape, type User } from './values.js'
 
-/** `warm` and `cold` are `getOrSet` of a stored key and of an absent one. `tagged` and `tagged-set` read and write an entry with two tags. */
-export const OPERATIONS = ['get', 'warm', 'cold', 'set', 'tagged', 'tagged-set'] as const
+/**
+ * `warm` and `cold` are `getOrSet` of a stored key and of an absent one. `tagged` and `tagged-set` read and write an
+ * entry with two tags. `tagged-cold` is `cold` with one new tag and one shared tag.
+ */
+export const OPERATIONS = ['get', 'warm', 'cold', 'set', 'tagged', 'tagged-set', 'tagged-cold'] as const
 export type Operation = (typeof OPERATIONS)[number]
 
 export interface Slice {
@@ -14,8 +17,15 @@ export interface Slice {
   readonly cpuSeconds: number
 }
 
-/** The prefix of the keys that `cold` writes. They must be deleted before its next slice. */
-export const COLD_PREFIX = 'new:'
+/** The prefix of the keys that misses write. */
+const COLD_PREFIX = 'new:'
+/** Matches the server's keys that must be deleted after each slice of misses. */
+export const COLD_PATTERN = `*:${COLD_PREFIX}*`
+
+/** Whether every call of the operation loads and stores a new entry. */
+export function isMiss(operation: Operation): boolean {
+  return operation === 'cold' || operation === 'tagged-cold'
+}
 
 /** There are more keys than calls in flight, so that requests are never coalesced. */
 const KEYS = 128
@@ -28,6 +38,12 @@ const MIN_CALLS_PER_LANE = 5
 /** The keys that are read back after a slice. */
 const SAMPLE = 8
 
+/**
+ * The number of `tagged-cold` calls in this process. Their keys and new tags are never reused, because mtaio remembers
+ * both after they're deleted from the server.
+ */
+let taggedMisses = 0
+
 export class Workload {
   readonly #values: readonly User[]
   readonly #keys: readonly string[]
@@ -37,6 +53,8 @@ export class Workload {
   #calls = 0
   /** Rotates the values in each `set` slice, so that a lost write is detected. */
   #shift = 0
+  /** The serial number of the first key and tag in the last `tagged-cold` slice. */
+  #firstSerial = 0
 
   constructor(
     private readonly client: Client,
@@ -54,7 +72,7 @@ export class Workload {
 
   /** Stores the entries that the read operations expect to find. */
   async fill(): Promise<void> {
-    if (this.operation === 'cold' || this.#isWrite) return
+    if (isMiss(this.operation) || this.#isWrite) return
     const isTagged = this.operation === 'tagged'
     await Promise.all(
       this.#values.map((value) => this.client.set(this.#keys[value.id], value, isTagged ? TAGS[value.id] : undefined)),
@@ -72,6 +90,7 @@ export class Workload {
     const isRead = !this.#isWrite
     if (!isRead) this.#shift++
     this.#loads = 0
+    this.#firstSerial = taggedMisses
     let calls = 0
     let limit = maxCalls
     const cpuBefore = process.cpuUsage()
@@ -92,8 +111,9 @@ export class Workload {
 
     const seconds = (performance.now() - start) / 1000
     const { user, system } = process.cpuUsage(cpuBefore)
-    assert.equal(this.#loads, this.operation === 'cold' ? calls : 0, `the number of loads in ${this.operation}`)
+    assert.equal(this.#loads, isMiss(this.operation) ? calls : 0, `the number of loads in ${this.operation}`)
     this.#calls = calls
+    if (this.operation === 'tagged-cold') taggedMisses += calls
     return { calls, seconds, cpuSeconds: (user + system) / 1e6 }
   }
 
@@ -115,6 +135,8 @@ export class Workload {
       case 'warm':
       case 'cold':
         return (index) => client.getOrSet(this.#keyOf(index), this.#loaders[index % KEYS])
+      case 'tagged-cold':
+        return (index) => client.getOrSet(this.#keyOf(index), this.#loaders[index % KEYS], this.#missTagsOf(index))
       case 'set':
         return (index) => client.set(this.#keyOf(index), this.#valueOf(index))
       case 'tagged-set':
@@ -133,7 +155,14 @@ export class Workload {
     }
   }
 
+  /** The new tag contains `COLD_PREFIX`, so that the keys that track it are deleted along with the entry. */
+  #missTagsOf(index: number): string[] {
+    const [, sharedTag] = TAGS[index % KEYS]
+    return [`order:${COLD_PREFIX}${this.#firstSerial + index}`, sharedTag]
+  }
+
   #keyOf(index: number): string {
+    if (this.operation === 'tagged-cold') return `${COLD_PREFIX}order:${this.#firstSerial + index}`
     return this.operation === 'cold' ? COLD_PREFIX + index : this.#keys[index % KEYS]
   }
 

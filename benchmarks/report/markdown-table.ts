@@ -25,3 +25,9 @@ export function markdownTable(
 function widthOf(text: string): number {
   return [...text].length
 }
+
+/** Like `markdownTable`, with every column aligned left. */
+export function textTable(heads: readonly string[], rows: readonly string[][]): string {
+  const aligns = heads.map((): Align => 'left')
+  return markdownTable(heads, rows, aligns)
+}
