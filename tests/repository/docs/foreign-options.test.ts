@@ -1,7 +1,7 @@
 /** Follows the advice that errors give for other libraries' options. */
 import { TTLCache } from '@mtaio/core'
 import { ManualClock } from '@mtaio/core/testing'
-import { memoize } from '@mtaio/decorators'
+import { cacheEvict, cachePut, memoize } from '@mtaio/decorators'
 import { expect, it } from 'vitest'
 
 const find = async (id: string) => ({ id })
@@ -48,3 +48,30 @@ it.each(['sliding', 'updateAgeOnGet'])(
     }
   },
 )
+
+it('the replacement for references invalidates a result by its argument and by its row', async () => {
+  const cache = new TTLCache()
+  expect(() => memoize(cache, find, { references: () => [] } as object)).toThrow("and 'resultTags' for the result")
+
+  const cached = memoize(cache, find, { tags: (id) => [`query:${id}`], resultTags: ({ id }) => [`row:${id}`] })
+  await Promise.all(['1', '2', '3'].map((id) => cached(id)))
+  await cache.deleteByTag(['query:1', 'row:2'])
+  expect([...cache.sync.keys()]).toEqual([cached.keyOf('3')])
+})
+
+it("a misplaced resultTags isn't corrected to tags, whose callback gets the arguments", async () => {
+  const cache = new TTLCache()
+  const resultTags = ({ id }: { id: string }) => [`row:${id}`]
+  for (const writer of [cachePut, cacheEvict]) {
+    expect(() => writer(cache, { namespace: 'find', resultTags } as never)).toThrow('leave it out here')
+  }
+  expect(() => new TTLCache({ loading: { resultTags } as object })).toThrow('setTags')
+  await expect(cache.getOrSet('key', () => find('7'), { resultTags } as object)).rejects.toThrow('setTags')
+
+  await cache.getOrSet('key', async ({ setTags }) => {
+    const row = await find('7')
+    setTags(resultTags(row))
+    return row
+  })
+  expect(await cache.getEntry('key')).toMatchObject({ tags: ['row:7'] })
+})
