@@ -1,5 +1,6 @@
 /** A server that has restarted gets its entries back from the other replicas. */
-import { expect, it } from 'vitest'
+import type { Cache } from '@mtaio/core'
+import { describe, expect, it } from 'vitest'
 import { ALL_BYSTANDERS, countBystanders } from '#kit/simulated/bystanders.js'
 import {
   delayCommands,
@@ -18,6 +19,7 @@ import {
   onStandalone,
   recordOn,
   type SimulatedCache,
+  type Standalone,
 } from '#kit/simulated/standalone.js'
 import { inVirtualTime } from '#kit/simulated/virtual-time.js'
 
@@ -222,24 +224,45 @@ it.each<[string, (cache: SimulatedCache) => Promise<unknown>, string | undefined
   }),
 )
 
-it("deleteByPrefix doesn't trust the old tombstones in a restarted replica's snapshot", () =>
-  onStandalone({ servers: 2 }, async ({ testbed, cache, second }) => {
-    const entries = manyEntries(1000)
-    await cache.deleteMany(entries.keys())
-    second.takeSnapshot()
-    await cache.setMany(entries)
-    second.restartFromSnapshot()
-    await cache.deleteByPrefix('entry ')
-    await testbed.sleep(3000)
-    expect([...(await cache.getMany(entries.keys())).values()].filter(Boolean)).toHaveLength(0)
-  }))
+describe.each<[string, (cache: Cache, keys: Iterable<string>) => Promise<unknown>]>([
+  ['deleteMany', (cache, keys) => cache.deleteMany(keys)],
+  ['deleteByTag', (cache) => cache.deleteByTag('first')],
+  ['deleteByPrefix', (cache) => cache.deleteByPrefix('entry ')],
+])('after %s, a snapshot, new writes, and a restart from that snapshot,', (_, remove) => {
+  const entries = manyEntries(100)
 
-it("reads don't trust the old tombstones in a restarted replica's snapshot", () =>
-  onStandalone({ servers: 2 }, async ({ cache, second }) => {
-    const entries = manyEntries(100)
-    await cache.deleteMany(entries.keys())
+  async function restart({ testbed, cache: root, second }: Standalone): Promise<Cache> {
+    const cache = root.namespace('app')
+    await cache.setMany(entries, { tags: ['first'] })
+    await remove(cache, entries.keys())
+    await testbed.sleep(2000)
     second.takeSnapshot()
-    await cache.setMany(entries)
+    await cache.setMany(entries, { tags: ['first'] })
     second.restartFromSnapshot()
-    for (const key of entries.keys()) expect(await cache.has(key)).toBe(true)
-  }))
+    // Let the client reconnect, but hold up the resync's scan until the test has read the entries.
+    for (const node of testbed.nodes) delayCommands(node, /^SCAN.* mtaio\[/, 1000)
+    await cache.getMany(manyEntries(10).keys())
+    await testbed.sleep(50)
+    return cache
+  }
+
+  it('deleteByPrefix leaves none of the new entries', () =>
+    onStandalone({ servers: 2 }, async (setup) => {
+      const cache = await restart(setup)
+      await cache.deleteByPrefix('entry ')
+      await setup.testbed.sleep(3000)
+      expect([...(await cache.getMany(entries.keys())).values()].filter(Boolean)).toHaveLength(0)
+    }))
+
+  it('getMany misses none of them', () =>
+    onStandalone({ servers: 2 }, async (setup) => {
+      expect(await (await restart(setup)).getMany(entries.keys())).toEqual(entries)
+    }))
+
+  it('keys misses none of them', () =>
+    onStandalone({ servers: 2 }, async (setup) => {
+      const listed = new Set<string>()
+      for await (const key of (await restart(setup)).keys()) listed.add(key)
+      expect(listed).toEqual(new Set(entries.keys()))
+    }))
+})
