@@ -62,9 +62,9 @@ it('the replacement for references invalidates a result by its argument and by i
 it("a misplaced resultTags isn't corrected to tags, whose callback gets the arguments", async () => {
   const cache = new TTLCache()
   const resultTags = ({ id }: { id: string }) => [`row:${id}`]
-  for (const writer of [cachePut, cacheEvict]) {
-    expect(() => writer(cache, { namespace: 'find', resultTags } as never)).toThrow('leave it out here')
-  }
+  const options = { namespace: 'find', key: (id: string) => id, resultTags }
+  expect(() => cachePut(cache, options)).toThrow('leave it out here')
+  expect(() => cacheEvict(cache, options)).toThrow('leave it out here')
   expect(() => new TTLCache({ loading: { resultTags } as object })).toThrow('setTags')
   await expect(cache.getOrSet('key', () => find('7'), { resultTags } as object)).rejects.toThrow('setTags')
 
