@@ -73,5 +73,11 @@ it("a misplaced resultTags isn't corrected to tags, whose callback gets the argu
     setTags(resultTags(row))
     return row
   })
+  await cache.getOrSetMany(['8'], async ([id], { of }) => {
+    const row = await find(id)
+    of(id).setTags(resultTags(row))
+    return [[id, row]]
+  })
   expect(await cache.getEntry('key')).toMatchObject({ tags: ['row:7'] })
+  expect(await cache.getEntry('8')).toMatchObject({ tags: ['row:8'] })
 })
