@@ -57,6 +57,7 @@ describe("the README's speed table", () => {
     ['Redis miss', 'cold'],
     ['Redis miss with two tags', 'tagged-cold'],
     ['Redis read with two tags', 'tagged'],
+    ['Redis write', 'set'],
     ['Redis write with two tags', 'tagged-set'],
   ])('shows the result against each alternative in "%s", with 1 and then 64 calls in flight', (title, shown) => {
     const speeds: Record<string, number> = { BentoCache: 1, 'async-cache-dedupe': 2, cacheable: 4, ioredis: 5 }

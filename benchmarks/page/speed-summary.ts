@@ -31,6 +31,7 @@ export function speedSummary({ local, memoized, redis }: Pick<Stored, 'local' | 
     ['Redis miss', ...redisCalls(server, 'cold')],
     ['Redis miss with two tags', ...redisCalls(server, 'tagged-cold')],
     ['Redis read with two tags', ...redisCalls(server, 'tagged')],
+    ['Redis write', ...redisCalls(server, 'set')],
     ['Redis write with two tags', ...redisCalls(server, 'tagged-set')],
   ]
   const title = nodeTitle(local.node, memoized.node, redis.environment.versions.Node)
