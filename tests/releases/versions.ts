@@ -22,6 +22,7 @@ export const COMMITS = {
   '1.17.0': 'f693b7e',
   '1.18.0': '4f69640',
   '1.19.0': '4d867af',
+  '1.19.1': 'c05fe0f',
 } as const
 
 export type ReleaseVersion = keyof typeof COMMITS
