@@ -24,7 +24,7 @@ const CLOCKS = ['Date.now', 'performance.now', 'Math.random', 'crypto.getRandomV
  */
 const UNUSABLE_IN_TESTS: Readonly<Record<string, RegExp | undefined>> = {
   queueMicrotask: /\/express-session\.ts$/,
-  'process.nextTick': undefined,
+  'process.nextTick': /\/distributed\/src\/event-loop\.ts$/,
   setImmediate: undefined,
   structuredClone: undefined,
   TextEncoder: /\/(digest|sha256|mysql\/connection)\.ts$/,
