@@ -46,6 +46,7 @@ const TESTS = [
   'tests/integrations/pg/queries',
   'tests/integrations/pg/recipes',
   'tests/integrations/postgres/migration-tools',
+  'tests/integrations/postgres/prisma-tenants',
   'tests/integrations/postgres/recipes',
   'packages/core/src/adapters/',
   'packages/core/src/options/schema',

@@ -1,10 +1,5 @@
-/** A small shop in each ORM of docs/queries.md: its models, and the reads that applications commonly make. */
-import { execFile } from 'node:child_process'
-import { mkdirSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
-import { promisify } from 'node:util'
 import { requireFramework } from '../postgres/database.js'
+import { generatePrisma } from '../postgres/prisma.js'
 
 export const SHOP = `
   create type status as enum ('draft', 'live');
@@ -172,14 +167,7 @@ const PRISMA_SCHEMA = `
   }`
 
 async function prisma(): Promise<ShopOrm> {
-  const folder = fileURLToPath(new URL('../frameworks/dist/prisma-shop', import.meta.url))
-  mkdirSync(folder, { recursive: true })
-  writeFileSync(join(folder, 'schema.prisma'), PRISMA_SCHEMA)
-  // `prisma generate` doesn't need the schema engine, so a placeholder path keeps it from being downloaded.
-  const env = { ...process.env, CHECKPOINT_DISABLE: '1', PRISMA_SCHEMA_ENGINE_BINARY: process.execPath }
-  const command = requireFramework.resolve('prisma/build/index.js')
-  await promisify(execFile)(process.execPath, [command, 'generate'], { cwd: folder, env })
-  const { PrismaClient } = await import(join(folder, 'client/client.ts'))
+  const { PrismaClient } = await generatePrisma('prisma-shop', PRISMA_SCHEMA)
 
   const orderBy = { id: 'asc' }
   const find = (options: object) => (orm: any) => orm.products.findMany({ orderBy, ...options })

@@ -1,9 +1,4 @@
-/** The recipes of docs/postgres-reference.md and examples/followers, with the drivers and ORMs that they are for. */
-import { execFile } from 'node:child_process'
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
-import { promisify } from 'node:util'
+import { readFileSync } from 'node:fs'
 import { memoryLimit, TTLCache } from '@mtaio/core'
 import { followPostgres, postgresSetup } from '@mtaio/core/postgres'
 import { memoize } from '@mtaio/decorators'
@@ -26,6 +21,7 @@ import {
   usePostgres,
 } from './database.js'
 import { expectMemoryLimit } from './memory-limit.js'
+import { generatePrisma } from './prisma.js'
 
 const { Pool } = requireFramework('pg')
 const postgres = usePostgres()
@@ -107,20 +103,11 @@ const ORMS: Record<string, (url: string) => Promise<Opened>> = {
 let prismaClient: Promise<any> | undefined
 
 function generatePrismaClient(): Promise<any> {
-  prismaClient ??= (async () => {
-    const folder = fileURLToPath(new URL('../frameworks/dist/prisma', import.meta.url))
-    mkdirSync(folder, { recursive: true })
-    const schema = `generator client {\n provider = "prisma-client"\n output = "client"\n}
-      datasource db {\n provider = "postgresql"\n}
-      model User {\n id Int @id\n name String\n}
-      model Product {\n id Int @id\n price Decimal\n}`
-    writeFileSync(join(folder, 'schema.prisma'), schema)
-    // `prisma generate` doesn't need the schema engine, so a placeholder path keeps it from being downloaded.
-    const env = { ...process.env, CHECKPOINT_DISABLE: '1', PRISMA_SCHEMA_ENGINE_BINARY: process.execPath }
-    const command = requireFramework.resolve('prisma/build/index.js')
-    await promisify(execFile)(process.execPath, [command, 'generate'], { cwd: folder, env })
-    return import(join(folder, 'client/client.ts'))
-  })()
+  const schema = `generator client {\n provider = "prisma-client"\n output = "client"\n}
+    datasource db {\n provider = "postgresql"\n}
+    model User {\n id Int @id\n name String\n}
+    model Product {\n id Int @id\n price Decimal\n}`
+  prismaClient ??= generatePrisma('prisma', schema)
   return prismaClient
 }
 
