@@ -62,6 +62,19 @@ describe("the cache doesn't leak memory for", () => {
     expect(left).toBeLessThan(10)
   })
 
+  it('thousands of namespaces that are never closed, in a cache that is cleared regularly', async () => {
+    const left = await megabytesLeftBy(`
+      const cache = new TTLCache()
+      for (let round = 0; round < 8; round++) {
+        for (let i = 0; i < (count ?? 5000); i++) cache.namespace('user ' + round + ' ' + i).sync.set('k', 1)
+        await used()
+        await cache.clear()
+      }
+      return cache
+    `)
+    expect(left).toBeLessThan(10)
+  })
+
   it('half a million handles of one namespace that are never closed', async () => {
     const left = await megabytesLeftBy(`
       const cache = new TTLCache()
