@@ -77,7 +77,7 @@ async function renew(cache: Cache, clock: MovingClock): Promise<void> {
 
 const codeOf = (error: { code: string }) => error.code
 const tryLock = (cache: Cache) => withLock(cache, 'k', () => 'ran', { timeout: 0 }).catch(codeOf)
-const withNewCookie = (session: SessionData) => ({ cookie: { ...session.cookie, path: '/new' } })
+const withNewCookie = (session: SessionData) => ({ ...session, cookie: { ...session.cookie, path: '/new' } })
 
 const CALLS: [name: string, prepare: Prepare, deadline?: number][] = [
   ["express-rate-limit's increment", expressLimiter(3, 'increment')],
