@@ -5,7 +5,7 @@
 import type { Cache } from '@mtaio/core'
 import { quoted, warn } from '@mtaio/core/engine'
 import { codeOf } from './messages.js'
-import type { Subject } from './names/naming.js'
+import type { Subject } from './names/members.js'
 import { type Contents, contentsOf } from './names/registry.js'
 
 /** The number of calls to check per function once its namespace is shared, so that a correct program stops paying. */
