@@ -13,9 +13,9 @@ export type FillPlan<T> =
   | { readonly action: 'nothing' }
 
 /**
- * @param encoded - `undefined` if the loader returned nothing, or its value is too large or can't be serialized.
- * @param mayCache - `false` if the load has opted out of caching, this client has invalidated it, or the cache is
- *   closed.
+ * @param encoded - `undefined` if the value is too large or can't be serialized, or if it has nowhere to go anyway.
+ * @param mayCache - `false` if the load has opted out of caching, as with `noStore()`, this client has changed the key
+ *   or invalidated a tag during the load, or the cache is closed.
  */
 export function planFill<T>(state: LoadState<T>, encoded: EncodedValue | undefined, mayCache: boolean): FillPlan<T> {
   if (!mayCache) return { action: 'nothing' }
@@ -23,7 +23,7 @@ export function planFill<T>(state: LoadState<T>, encoded: EncodedValue | undefin
   if (basis !== undefined) return encoded === undefined ? { action: 'remove-old' } : { action: 'store', encoded, basis }
 
   // Without a basis, the store can't check for a concurrent change, so it doesn't get the value. Either the read has
-  // failed, or another client has already stored the value.
+  // failed, or another client has already stored the value. Only a failed read comes with `keepInOutage` or `force`.
   const keep = state.found.keepInOutage
   if (keep !== undefined && encoded !== undefined) return { action: 'keep-for-outage', encoded, keep }
   return state.call.options.force ? { action: 'remove-old' } : { action: 'nothing' }
