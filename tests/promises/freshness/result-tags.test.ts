@@ -44,3 +44,22 @@ describe.each([ONE_SERVER, TWO_REPLICAS, REDIS_CLUSTER])('`resultTags` on $name'
       expect(query).toHaveBeenCalledTimes(2)
     }))
 })
+
+it.each([ONE_SERVER, TWO_REPLICAS, REDIS_CLUSTER])(
+  'on $name, the first load is stored if `setTags` lists five recently updated rows, newest first',
+  (deployment) =>
+    inScenario(deployment, async ({ testbed, cache, other }) => {
+      const rows = [1, 2, 3, 4, 5].map((id) => `row:${id}`)
+      for (const row of rows) {
+        await other.deleteByTag(row)
+        await testbed.sleep(1000)
+      }
+      await cache.getOrSet('list', ({ setTags }) => {
+        setTags([...rows].reverse())
+        return 'rows'
+      })
+      expect(await other.get('list')).toBe('rows')
+      await other.deleteByTag('row:3')
+      expect(await cache.get('list')).toBeUndefined()
+    }),
+)
