@@ -182,7 +182,7 @@ describe.runIf(requireRedis()).each(Object.entries(TOPOLOGIES))('in a busy proce
 
     const runs = await runWhileBusy(cache)
 
-    expect(errors).toEqual([])
+    expect.soft(errors).toEqual([])
     for (const [name, { results, leaves }] of Object.entries(WORKLOAD)) {
       const own = runs.filter((run) => run.name === name).sort((a, b) => a.startedIn - b.startedIn)
       const actual = own.map((run) => run.results)
