@@ -2,6 +2,7 @@
 import type { Cache } from '../../cache.js'
 import { valid } from '../../input/invalid.js'
 import { type Report, reportTo } from '../failures.js'
+import { storedBytes } from '../stored-bytes.js'
 import type { HttpStoreOptions } from './options.js'
 
 /** A cache whose errors are reported instead of thrown. */
@@ -23,6 +24,15 @@ export class GuardedCache {
       return await run(this.cacheOf())
     } catch (error) {
       return this.#report(error)
+    }
+  }
+
+  /** Returns a stored body. If the cache's codec has lost its bytes, reports that and returns `undefined`. */
+  bodyOf(stored: unknown): Uint8Array<ArrayBuffer> | undefined {
+    try {
+      return storedBytes(stored)
+    } catch (error) {
+      return void this.#report(error)
     }
   }
 }
