@@ -66,6 +66,7 @@ export function pairOf(adapter: Adapter, { first, second, nearClock }: Clients) 
   const prefix = randomUUID()
   return {
     reports,
+    hasNearCache: nearClock !== undefined,
     mayLag: nearClock !== undefined && !adapter.isExact,
     passStaleness: () => nearClock?.advance(MAX_STALENESS),
     verifyNearCache: () => second.start(),

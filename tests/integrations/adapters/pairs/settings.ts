@@ -30,7 +30,7 @@ const USER: StandardSchema = {
 const BACKENDS: Backend[] = requireRedis() ? ['memory', 'SQLite', 'Redis'] : ['memory', 'SQLite']
 
 const OPTIONS: Record<string, Setting> = {
-  'the defaults': { quickOn: BACKENDS },
+  'the defaults': { quickOn: ['memory'] },
   'the JSON codec': { options: { codec: 'json' }, loses: ['bytes', 'Buffer', 'Map'] },
   'a lossless custom codec': { options: { codec: { encode: serialize, decode: deserialize } }, quickOn: ['memory'] },
   'a custom codec without Buffer and Map': {
@@ -39,7 +39,7 @@ const OPTIONS: Record<string, Setting> = {
     quickOn: ['memory'],
   },
   compression: { options: { compression: true } },
-  encryption: { options: { encryption: Buffer.alloc(32, 7) } },
+  encryption: { options: { encryption: Buffer.alloc(32, 7) }, quickOn: ['Redis'] },
   'a schema': { handleOf: (cache) => cache.namespace('users', { schema: USER }), quickOn: ['memory'] },
   'a near cache': { options: { nearCache: true }, quickOn: ['SQLite', 'Redis'] },
   originals: { handleOf: (cache) => cache.namespace('kept', { originals: true }) },
