@@ -24,7 +24,7 @@ export interface Setting {
 
 /** Describes the application's own values, so it rejects everything that an adapter stores. */
 const USER: StandardSchema = {
-  '~standard': { version: 1, vendor: 'test', validate: () => ({ issues: [{ message: 'not a user' }] }) },
+  '~standard': { version: 1, validate: () => ({ issues: [{ message: 'not a user' }] }) },
 }
 
 const BACKENDS: Backend[] = requireRedis() ? ['memory', 'SQLite', 'Redis'] : ['memory', 'SQLite']
