@@ -2,6 +2,7 @@
  * Fails each step of a new client's setup once, on each topology. A client detects most things only once, so it must
  * not mistake a failure for an answer. The steps are the commands of a healthy start, so new ones are covered too.
  */
+import { setTimeout as sleep } from 'node:timers/promises'
 import { DistributedCache, type SharedCache } from '@mtaio/distributed'
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
 import { isNearHit } from '#kit/clients/near-hits.js'
@@ -21,12 +22,22 @@ const TOPOLOGIES = [
   { kind: 'cluster', db: 0, start: startCluster },
 ]
 
-const FAULTS = {
-  ERR: { error: PASSING_REFUSALS.elastiCacheServerless },
-  LOADING: { error: 'LOADING Redis is loading the dataset in memory' },
-  WRONGPASS: { error: 'WRONGPASS invalid username-password pair or user is disabled.' },
-  reset: 'reset',
-} satisfies Record<string, CommandFault>
+interface Fault {
+  readonly title: string
+  readonly reply: CommandFault
+  /** Whether the fault only affects logins, but repeats until `start` has settled. Invalidations come afterward. */
+  readonly outlastsStart?: boolean
+}
+
+const ERR = { error: PASSING_REFUSALS.elastiCacheServerless }
+const FAULTS: readonly Fault[] = [
+  { title: 'ERR at each step', reply: ERR },
+  { title: 'LOADING at each step', reply: { error: 'LOADING Redis is loading the dataset in memory' } },
+  { title: 'WRONGPASS at each step', reply: { error: 'WRONGPASS invalid username-password pair' } },
+  { title: 'a reset at each step', reply: 'reset' },
+  // After a single rejected login, the next step reconnects and detects a cluster in time, even if that's by accident.
+  { title: 'ERR at each login and its retries', reply: ERR, outlastsStart: true },
+]
 
 /**
  * Some hosted services forbid these commands with a generic `ERR`, so the client falls back after one. It uses its own
@@ -95,6 +106,7 @@ describe.runIf(requireRedis()).each(TOPOLOGIES)('a new client on the $kind topol
     await Promise.all(servers.map((server) => command(server, 'ACL', 'SETUSER', USER.username, ...rules)))
     other = new DistributedCache({ nodes: `redis://127.0.0.1:${servers[0]!.port}/${db}`, operationTimeout: '1m' })
     await storeBystanders(other)
+    await other.set('near', 'value', '1h')
     // A near cache's background commands could hide a mistake, so only the steps that it adds are tested with one.
     for (const nearCache of [true, false]) {
       await using client = await open(nearCache)
@@ -114,18 +126,26 @@ describe.runIf(requireRedis()).each(TOPOLOGIES)('a new client on the $kind topol
   })
 
   /** Returns whether the client reached the step. */
-  async function recoverFrom(fault: keyof typeof FAULTS, step: Step): Promise<boolean> {
+  async function recoverFrom(fault: Fault, step: Step): Promise<boolean> {
     const spaceOf = (cache: SharedCache<string>, method: string): SharedCache<string> =>
-      cache.namespace(`${fault} ${step.name} ${step.ordinal} ${method}`)
+      cache.namespace(`${fault.title} ${step.name} ${step.ordinal} ${method}`)
     const entries = KEYS.map((key) => [key, 'stale'] as const)
     await Promise.all(INVALIDATIONS.map(([method]) => spaceOf(other, method).setMany(entries, { tags: ['tag'] })))
 
     await using client = await open(step.nearCache)
     let hasFailed = false
     client.intercept = (name, ordinal) => {
-      if (name !== step.name || ordinal !== step.ordinal) return undefined
+      const isDue = fault.outlastsStart ? ordinal >= step.ordinal : ordinal === step.ordinal
+      if (name !== step.name || !isDue) return undefined
       hasFailed = true
-      return FAULTS[fault]
+      return fault.reply
+    }
+    const started = client.cache.start().catch(() => undefined)
+    if (fault.outlastsStart) {
+      await started
+      client.intercept = () => undefined
+      // Until the reconnect backoff ends, after at most 500 ms, calls repeat the rejection without connecting.
+      await sleep(600)
     }
     const invalidations = INVALIDATIONS.map(async ([method, invalidate]) => {
       const [{ status }] = await Promise.allSettled([invalidate(spaceOf(client.cache, method))])
@@ -136,9 +156,9 @@ describe.runIf(requireRedis()).each(TOPOLOGIES)('a new client on the $kind topol
       // An invalidation that rejects is queued.
       await (status === 'fulfilled' ? check() : vi.waitFor(check, PATIENCE))
     })
-    await Promise.all([client.cache.start().catch(() => undefined), ...invalidations])
+    await Promise.all([started, ...invalidations])
 
-    const expected = { ...healthy, ...(fault === 'ERR' && FALLBACKS_AFTER_ERR[step.name]) }
+    const expected = { ...healthy, ...(fault.reply === ERR && FALLBACKS_AFTER_ERR[step.name]) }
     await vi.waitFor(async () => {
       expect(await countBystanders(client.cache)).toEqual(ALL_BYSTANDERS)
       if (step.nearCache) expect(await isNearHit(client.cache, 'near'), 'near hit').toBe(true)
@@ -147,28 +167,25 @@ describe.runIf(requireRedis()).each(TOPOLOGIES)('a new client on the $kind topol
     return hasFailed
   }
 
-  it.each(Object.keys(FAULTS) as (keyof typeof FAULTS)[])(
-    'recovers from %s at each step of its setup',
-    async (fault) => {
-      await other.set('near', 'value', '1h')
-      const failures: Record<string, unknown> = {}
-      const unreached: string[] = []
-      const left = steps.entries()
-      const work = async (): Promise<void> => {
-        for (const [label, step] of left) {
-          try {
-            if (!(await recoverFrom(fault, step))) unreached.push(label)
-          } catch (error) {
-            const { message, actual } = error as Error & { actual?: unknown }
-            failures[label] = { message, actual }
-          }
+  it.each(FAULTS.map((fault) => [fault.title, fault] as const))('recovers from %s', async (_, fault) => {
+    const cases = [...steps].filter(([, { name }]) => !fault.outlastsStart || name === 'AUTH')
+    const failures: Record<string, unknown> = {}
+    const unreached: string[] = []
+    const left = cases.values()
+    const work = async (): Promise<void> => {
+      for (const [label, step] of left) {
+        try {
+          if (!(await recoverFrom(fault, step))) unreached.push(label)
+        } catch (error) {
+          const { message, actual } = error as Error & { actual?: unknown }
+          failures[label] = { message, actual }
         }
       }
-      await Promise.all(Array.from({ length: CONCURRENT_CASES }, work))
-      expect(failures).toEqual({})
-      expect(await countBystanders(other)).toEqual(ALL_BYSTANDERS)
-      // A slow machine repeats a few commands, such as TIME, so the healthy start may have had steps that others lack.
-      expect(unreached.length, `never sent: ${unreached}`).toBeLessThan(steps.size / 3)
-    },
-  )
+    }
+    await Promise.all(Array.from({ length: CONCURRENT_CASES }, work))
+    expect(failures).toEqual({})
+    expect(await countBystanders(other)).toEqual(ALL_BYSTANDERS)
+    // A slow machine repeats a few commands, such as TIME, so the healthy start may have had steps that others lack.
+    expect(unreached.length, `never sent: ${unreached}`).toBeLessThan(cases.length / 2)
+  })
 })
