@@ -80,10 +80,5 @@ export function pairOf(adapter: Adapter, { first, second, nearClock }: Clients) 
     },
     read: async (key: string) => comparable((await reader.read(prefix + key)) ?? undefined),
     written: async (version: number) => comparable(adapter.valueOf(version)),
-    /** Returns a value as the cache's own `get` would. */
-    async converted(version: number): Promise<unknown> {
-      await first.set(prefix, adapter.valueOf(version))
-      return comparable(await first.get(prefix))
-    },
   }
 }
