@@ -3,7 +3,8 @@
  *
  * A scan must end even if the loop over it stores a new key for each one that it finds. It can't simply skip the rows
  * that are newer than itself, because those include keys that were deleted and stored again. Instead, it stops at the
- * last key that existed when it began, and lists at most as many new rows as the prefix has keys.
+ * last key that existed when it began. Once most of its rows are new, it also counts the rows ahead, and lists only
+ * that many more new ones.
  */
 import { type Database, SEQUENCE } from '../file/database.js'
 import { endOfPrefix } from './names.js'
@@ -33,10 +34,10 @@ export async function* scanKeys(read: Read, prefix: string): AsyncGenerator<read
     const from: string = next
     const page = await read((database) => database.sql(PAGE).all<Row>(from, lastKey))
     next = page.splice(PAGE_ROWS)[0]?.[0]
-    // Counting blocks the event loop in a large file, so wait until most rows are new, which ordinary traffic rarely
-    // causes.
+    // Don't count any earlier, because it blocks the event loop in a large file.
     if (maxNewRows === undefined && newRows > oldRows) {
-      maxNewRows = await read((database) => database.sql(COUNT).get<[number]>(prefix, lastKey)![0])
+      const rowsAhead = await read((database) => database.sql(COUNT).get<[number]>(from, lastKey)![0])
+      maxNewRows = newRows + rowsAhead
     }
     const listed: Row[] = []
     for (const row of page) {
