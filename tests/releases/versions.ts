@@ -23,6 +23,7 @@ export const COMMITS = {
   '1.18.0': '4f69640',
   '1.19.0': '4d867af',
   '1.19.1': 'c05fe0f',
+  '1.19.2': '33f047e',
 } as const
 
 export type ReleaseVersion = keyof typeof COMMITS
