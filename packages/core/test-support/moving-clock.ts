@@ -5,7 +5,7 @@ import type { CancelTimer, Clock } from '../src/async/clock.js'
 /** A timer with a shorter delay than this, in ms, is a pause between two attempts, which a call may be waiting for. */
 const MAX_PAUSE = 100
 
-/** A clock that stands just before a deadline for a given number of readings, and then reaches it. */
+/** A clock that stands just before a deadline for a given number of readings, and then just after it. */
 export class MovingClock implements Required<Clock> {
   time = 0
   #deadline = 0
@@ -35,7 +35,8 @@ export class MovingClock implements Required<Clock> {
 
   approach(deadline: number, readings: number): void {
     this.time = deadline - 0.001
-    this.#deadline = deadline
+    // Exactly at the deadline, the time that's left would never be negative.
+    this.#deadline = deadline + 0.001
     this.#readingsLeft = readings
   }
 

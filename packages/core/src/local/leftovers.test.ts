@@ -24,6 +24,11 @@ const WAYS_TO_LEAVE = {
   'clear from the bottom': inEach([...PATHS].reverse(), (view) => view.clear()),
   deleteMany: inEach(PATHS, (view) => view.deleteMany(KEYS)),
   deleteByPrefix: inEach(PATHS, (view) => view.deleteByPrefix('{t}')),
+  // The entries leave while no handle is open, so closing one can't free their namespaces.
+  async expiry(cache: Cache, clock: ManualClock) {
+    await inEach(PATHS, (view) => Promise.all(KEYS.map((key) => view.touch(key, 1))))(cache)
+    clock.advance(600_000)
+  },
 }
 
 // `clear` takes another path if the namespace is a small part of the cache.
@@ -40,7 +45,7 @@ it.each(Object.entries(WAYS_TO_LEAVE))('%s leaves no value or namespace behind',
       await within(cache, ['tenant', ...view.split('/')], (handle) => answerOf(handle, name, args, index))
     }
 
-    await leave(cache)
+    await leave(cache, clock)
     clock.advance(60_000)
     const { store } = coreOf(cache)
     const held = new Set(store.pairs.filter((part) => part !== undefined))
