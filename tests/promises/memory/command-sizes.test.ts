@@ -106,7 +106,7 @@ it("a large value is uploaded to a temporary key, but only once per connection i
     node.goDown()
     node.comeBack()
     await cache.get('small')
-    rejectCommands(node, /^EVALSHA/, 'BUSY running a script', { times: 1 })
+    rejectCommands(node, /^EVAL/, 'BUSY running a script', { times: 1 })
     await cache.set('third', large)
     // A temporary error says nothing about moving, so the retry uploads the value again.
     expect(uploads).toHaveLength(3)

@@ -17,7 +17,7 @@ it.each([
   const applied = applyMovingLarge(replicas.all[0]!, writes, replicas.call(), rules)
   for (const listenersCheck of await nodes.take('GET')) listenersCheck.onReply(null)
   const error = new CacheConnectionError('cannot save', { code: 'MISCONF' })
-  for (const { onError } of await nodes.take('EVALSHA')) onError(error, false)
+  for (const { onError } of await nodes.take('EVAL')) onError(error, false)
   for (const [i, { onReply, onError }] of (await nodes.take('EVALSHA')).entries()) {
     if (i < accepted) onReply(ScriptStatus.done)
     else onError(error, false)
