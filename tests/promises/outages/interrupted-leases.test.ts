@@ -34,6 +34,13 @@ describe.each([ONE_SERVER, TWO_REPLICAS, REDIS_CLUSTER])('on $name', (servers) =
     }),
   )
 
+  it('an unlimited lease makes other clients wait, but ends if its holder never releases it', () =>
+    inScenario(deployment, async ({ cache, other, testbed }) => {
+      await beginLoad(cache, 'key', { lease: Number.POSITIVE_INFINITY })
+      const waited = await testbed.durationOf(other.getOrSet('key', () => 'loaded', { timeout: '7m' }))
+      expect(Math.round(waited / 60_000)).toBe(5)
+    }))
+
   it("a queued release doesn't delay close", () =>
     inScenario(deployment, async ({ cache, client, testbed, disconnect }) => {
       const load = await beginLoad(cache, 'key')
@@ -126,7 +133,7 @@ describe('in SQLite', () => {
       await testbed.sleep(3000)
       expect(await cache.get('unrelated')).toBe('kept')
       file.heal()
-      expect(await testbed.durationOf(other.getOrSet('key', () => 'loaded'))).toBeLessThan(2000)
+      expect(await testbed.durationOf(other.getOrSet('key', () => 'loaded', { timeout: 5 }))).toBeLessThan(2000)
       expect(await other.get('unrelated')).toBe('kept')
       await Promise.all([cache.close(), other.close()])
     })
@@ -137,6 +144,13 @@ describe('in SQLite', () => {
       const load = await beginLoad(cache, 'key')
       file.takeLock()
       await load.finish('lost')
+    }))
+
+  it('an unlimited lease ends if its holder never releases it', () =>
+    expectRecovery(async (cache, _file, testbed) => {
+      await beginLoad(cache, 'key', { lease: Number.POSITIVE_INFINITY })
+      await cache.touch('unrelated', '1h')
+      await testbed.sleep(300_000)
     }))
 
   it("the release of an expired lease doesn't replace the holder's", () =>
