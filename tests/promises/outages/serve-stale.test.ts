@@ -2,6 +2,7 @@
 import type { SharedCache } from '@mtaio/distributed'
 import { CacheConnectionError, CacheSerializationError } from '@mtaio/exceptions'
 import { describe, expect, it, vi } from 'vitest'
+import { keep } from '#kit/clients/near-hits.js'
 import { errorOf, onOneServer } from '#kit/simulated/one-server.js'
 
 const SERVE_STALE = { nearCache: { serveStaleOnOutage: '10m' } }
@@ -23,6 +24,18 @@ describe('during an outage, a near cache with serveStaleOnOutage', () => {
       await sleep(12_000)
       await expect(cache.get('key')).rejects.toThrow(CacheConnectionError)
     }))
+
+  it('serves tagged and loaded values that never expire, even if its own ttl is unlimited too', () =>
+    onOneServer(
+      { defaultTtl: 'Infinity', nearCache: { ttl: 'Infinity', serveStaleOnOutage: '10m' } },
+      async ({ cache, disconnect }) => {
+        await cache.set('tagged', 'kept', { tags: ['tag'] })
+        await keep(cache, 'tagged')
+        await disconnect()
+        await cache.getOrSet('loaded', () => 'kept')
+        expect([await cache.getOrSet('tagged', fail), await cache.getOrSet('loaded', fail)]).toEqual(['kept', 'kept'])
+      },
+    ))
 
   it('keeps a copy of each loaded value until its TTL expires', () =>
     onOneServer(SERVE_STALE, async ({ cache, disconnect, sleep }) => {
