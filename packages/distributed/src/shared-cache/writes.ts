@@ -160,7 +160,8 @@ export class Writes<T> {
       draft.set(encoded, options)
       return true
     }
-    const isStored = await this.#update(key, { needsValue: false, tags: options.tags, apply }, call, validation)
+    const update = { needsValue: false, tags: options.tags, encoded, apply }
+    const isStored = await this.#update(key, update, call, validation)
     if (isStored) this.#stored(key, value)
     return isStored
   }
