@@ -1,0 +1,148 @@
+/**
+ * After a broadcast, a deploy, or a cron tick, every process makes the same call on the same key at the same moment.
+ * No such call may reject, and its cost must not grow with the number of processes unless they have to take turns.
+ */
+import { promisify } from 'node:util'
+import { type Cache, type GetOrSetOptions, type SetOptions, withLock } from '@mtaio/core'
+import { SessionStore } from '@mtaio/core/express-session'
+import { cachePut, memoize } from '@mtaio/decorators'
+import { describe, expect, it } from 'vitest'
+import { deepRepeats } from '#kit/deep-repeats.js'
+import { interceptCommands } from '#kit/simulated/commands.js'
+import { type Deployment, ONE_SERVER, REDIS_CLUSTER } from '#kit/simulated/scenario.js'
+import { inVirtualTime } from '#kit/simulated/virtual-time.js'
+
+const [FEW, MANY] = [4, 32]
+const REPLICAS: Deployment = { name: 'three replicas', servers: 3, settings: { replicationFactor: 3 } }
+
+/** How many times as many commands and bytes one call may cost among `MANY` clients as among `FEW`. */
+type Growth = readonly [commands: number, bytes: number]
+const FLAT: Growth = [1.5, 1.5]
+/** A write that arrives after a newer one is sent again, which happens a few more times in a crowd. */
+const RESENT: Growth = [2.2, 3]
+/** Each client needs a turn of its own, and retries or polls until it gets one. */
+const IN_TURN: Growth = [5, 5]
+
+const VALUE = 'x'.repeat(10_000)
+const TAGS = { tags: ['tag'] }
+const STALE = { staleIfError: '1h' }
+const SWR = { staleWhileRevalidate: '1h' }
+const AHEAD = { ttl: '1h', refreshAhead: '3599s' }
+const LEASE = { singleFlight: 'cluster' } as const
+
+/** One process. `value` is large and its own, and `load` returns it after 100 ms. */
+type Caller = { cache: Cache; id: number; value: string; load(id?: unknown): Promise<string>; connect(): Promise<void> }
+type Step = (caller: Caller) => Promise<unknown>
+
+const nothing: Step = async () => undefined
+const set = (options?: SetOptions) => (c: Caller) => c.cache.set('key', c.value, options)
+const load = (options?: GetOrSetOptions) => (c: Caller) => c.cache.getOrSet('key', c.load, options)
+const stale = (options: GetOrSetOptions) => (c: Caller) => load(options)(c).then(() => c.cache.expire('key'))
+const increment = (ttl?: string) => (c: Caller) => c.cache.increment('key', 1, { ttl })
+const touch = (ttl: number) => (c: Caller) => c.cache.touch('key', ttl)
+const memoized = (c: Caller) => memoize(c.cache, (_id: string) => c.load(), { namespace: 'find' })
+const find: Step = (c) => memoized(c)('key')
+const put: Step = (c) => cachePut(c.cache, { namespace: 'find', key: (id: unknown) => id })(c.load)('key')
+const loadMany: Step = (c) => c.cache.getOrSetMany(['a', 'b'], async (keys) => keys.map((key) => [key, c.value]))
+const publish: Step = (c) => c.cache.transaction((txn) => Promise.all([txn.set('{a}1', c.value), txn.set('{a}2', 1)]))
+const update: Step = (c) =>
+  c.cache.transaction((txn) => txn.get('key').then(() => txn.set('key', c.value)), { retries: MANY })
+const session = (method: 'set' | 'touch') => async (c: Caller) => {
+  const store = new SessionStore(c.cache)
+  const found = (await promisify(store.get).call(store, 'key')) ?? { cookie: { maxAge: 3_600_000 } }
+  await promisify(store[method]).call(store, 'key', Object.assign(found, { value: c.value }))
+}
+
+const EVERYWHERE = [ONE_SERVER, REDIS_CLUSTER, REPLICAS]
+const ONE_COPY = [ONE_SERVER, REDIS_CLUSTER]
+
+/** One client runs `prepare`, and then all others run `call`. Remove a row's `failsOn` when you fix it. */
+const CALLS: [name: string, prepare: Step, call: Step, growth: Growth, failsOn?: Deployment[]][] = [
+  ['start', nothing, (c) => c.connect(), FLAT],
+  ['get', set(), (c) => c.cache.get('key'), FLAT],
+  ['get with a sliding TTL', set({ sliding: '10s' }), (c) => c.cache.get('key'), FLAT],
+  ['set', set(TAGS), set(TAGS), RESENT],
+  ['setMany', set(), (c) => c.cache.setMany({ key: c.value, other: 1 }), RESENT],
+  ['add', nothing, (c) => c.cache.add('key', c.value), FLAT],
+  ['delete', set(), (c) => c.cache.delete('key'), RESENT],
+  ['take', set(), (c) => c.cache.take('key'), FLAT, EVERYWHERE],
+  ['expire', load(STALE), (c) => c.cache.expire('key'), FLAT, EVERYWHERE],
+  ['deleteByTag', set(TAGS), (c) => c.cache.deleteByTag('tag'), RESENT],
+  ['expireByTag', load({ ...STALE, ...TAGS }), (c) => c.cache.expireByTag('tag'), RESENT],
+  ['deleteByPrefix', set(), (c) => c.cache.deleteByPrefix('k'), RESENT],
+  ['clear', set(), (c) => c.cache.clear(), RESENT],
+  ['touch', set(), touch(7200), FLAT],
+  ['touch with no expiry', set(), touch(Number.POSITIVE_INFINITY), FLAT, ONE_COPY],
+  ['touch with different TTLs', set(), (c) => touch(7200 + 10 * c.id)(c), [MANY / FEW, MANY / FEW]],
+  ['increment', nothing, increment(), FLAT],
+  ['increment with a TTL', nothing, increment('1m'), FLAT],
+  ['increment and touch', nothing, (c) => Promise.all([increment()(c), touch(60)(c)]), FLAT],
+  ['increment of a tagged number', (c) => c.cache.set('key', 0, TAGS), increment(), IN_TURN],
+  ['getOrSet on a miss', nothing, load(TAGS), FLAT],
+  ['getOrSet on a stale value', stale(STALE), load(STALE), FLAT],
+  ['getOrSet with staleWhileRevalidate', stale(SWR), load(SWR), FLAT],
+  ['getOrSet with refreshAhead', load(AHEAD), load(AHEAD), FLAT],
+  ['getOrSet with force', load(), load({ force: true }), FLAT],
+  ['getOrSet with a lease', nothing, load(LEASE), FLAT],
+  ['getOrSet with a lease on a stale value', stale(STALE), load({ ...STALE, ...LEASE }), FLAT],
+  ['getOrSet with a lease and force', load(), load({ ...LEASE, force: true }), [IN_TURN[0], FLAT[1]]],
+  ['getOrSetMany', nothing, loadMany, FLAT],
+  ['invalidate', find, (c) => memoized(c).invalidate('key'), RESENT],
+  ['refresh', find, (c) => memoized(c).refresh('key'), FLAT],
+  ['cachePut', find, put, RESENT],
+  ['a transaction that only writes', nothing, publish, IN_TURN, ONE_COPY],
+  ['a transaction that updates', set(), update, IN_TURN],
+  ['withLock', nothing, (c) => withLock(c.cache, 'key', c.load), IN_TURN, [REPLICAS]],
+  ['saving a session', session('set'), session('set'), IN_TURN],
+  ['renewing a session', session('set'), session('touch'), FLAT],
+]
+
+function sizeOf(part: unknown): number {
+  if (Array.isArray(part)) return part.reduce((sum, each) => sum + sizeOf(each), 0)
+  return part instanceof Uint8Array ? part.length : String(part).length
+}
+
+/** Returns the average cost of a call, including its background work, and the errors of the calls that rejected. */
+function costOf(deployment: Deployment, prepare: Step, call: Step, clients: number) {
+  return inVirtualTime(deployment, async (testbed) => {
+    testbed.network.useLink({ roundTrip: 4, operationTimeout: 2000 })
+    const open = () => testbed.client('client', { defaultTtl: '1h', ...deployment.settings }).cache
+    const callers = Array.from({ length: clients + 1 }, (_, id): Caller => {
+      const value = `${VALUE}${id}`
+      const load = () => testbed.sleep(100).then(() => value)
+      return { cache: open().namespace('app'), id, value, load, connect: () => open().start() }
+    })
+    await Promise.all(callers.map(({ cache }) => cache.increment('connected')))
+    await prepare(callers.pop()!)
+    // Long enough for a sliding TTL's renewal and `refreshAhead` to be due.
+    await testbed.sleep(1500)
+
+    let [commands, bytes] = [0, 0]
+    for (const node of testbed.nodes) {
+      interceptCommands(node, /./, (command, execute) => {
+        const reply = execute(command)
+        commands++
+        bytes += sizeOf([command, reply])
+        return reply
+      })
+    }
+    const errors: string[] = []
+    await Promise.all(callers.map((caller) => call(caller).catch((error) => errors.push(String(error)))))
+    await testbed.sleep(500)
+    // Less traffic than one copy of the value isn't worth comparing.
+    return { commands: commands / clients, bytes: Math.max(VALUE.length, bytes / clients), errors }
+  })
+}
+
+describe.each([ONE_SERVER, ...deepRepeats(REDIS_CLUSTER, REPLICAS)])('simultaneous calls on $name', (deployment) => {
+  for (const [name, prepare, call, [commands, bytes], failsOn] of CALLS) {
+    const test = failsOn?.includes(deployment) ? it.fails : it
+    test(name, async () => {
+      const few = await costOf(deployment, prepare, call, FEW)
+      const many = await costOf(deployment, prepare, call, MANY)
+      expect([...few.errors, ...many.errors]).toEqual([])
+      expect(many.commands / few.commands, 'growth in commands').toBeLessThanOrEqual(commands)
+      expect(many.bytes / few.bytes, 'growth in bytes').toBeLessThanOrEqual(bytes)
+    })
+  }
+})
