@@ -18,12 +18,17 @@ export function warnOfUnhandled(error: unknown): void {
   )
 }
 
+/** Whether the error is about one entry, rather than about the store. */
+export function isAboutValue(error: unknown): error is CacheSerializationError | CacheValueError {
+  return error instanceof CacheSerializationError || error instanceof CacheValueError
+}
+
 /**
  * Identifies the function behind an unstorable value by its key prefix and the problem, because each function needs its
  * own fix. Returns `''` for other errors.
  */
 function sourceOfValue(error: unknown): string {
-  if (!(error instanceof CacheSerializationError || error instanceof CacheValueError)) return ''
+  if (!isAboutValue(error)) return ''
   const prefix = /^[^:]*:/.exec(error.key ?? '')?.[0] ?? ''
   const reason = error.cause instanceof Refusal ? error.cause.reason : ''
   // Leave out IDs, because one function may have a prefix per tenant.
