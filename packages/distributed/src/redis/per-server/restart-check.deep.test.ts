@@ -2,6 +2,7 @@ import { describe, expect, it, vi } from 'vitest'
 import { storeOf } from '#kit/clients/cache-files.js'
 import { openCache } from '#kit/clients/open-cache.js'
 import { FaultProxy } from '#kit/faults/fault-proxy.js'
+import { PASSING_REFUSALS } from '#kit/servers/hosted-services.js'
 import { IN_MEMORY, requireRedis, startRedisServer } from '#kit/servers/redis-server.js'
 import { command } from '#kit/servers/redis-topologies.js'
 import { startRestartable } from '#kit/servers/restartable-server.js'
@@ -69,5 +70,64 @@ describe.runIf(requireRedis())('a read that is resent to a restarted server', ()
     links[0]!.target = restarted.port
     links[0]!.reset()
     expect(await reading).toBeUndefined()
+  })
+})
+
+describe.runIf(requireRedis())('a client whose INFO is rejected, unlike those before it', () => {
+  const NO_PERMISSION = "NOPERM this user has no permissions to run the 'info' command"
+
+  async function openOnReplicas() {
+    const servers = await Promise.all([startRestartable(), startRestartable()])
+    const links = await Promise.all(servers.map(({ port }) => FaultProxy.open(port)))
+    const connect = () => {
+      const cache = openCache(links, { operationTimeout: 20, writeQuorum: 2 })
+      cache.on('error', () => undefined)
+      return cache
+    }
+    const rejectInfo = (error: string | undefined): void => {
+      for (const link of links) link.refuse = ([name]) => (name === 'INFO' ? error : undefined)
+    }
+    return { servers, links, connect, rejectInfo }
+  }
+
+  it.each([PASSING_REFUSALS.elastiCacheServerless, NO_PERMISSION])('keeps their entries after %j', async (error) => {
+    const { connect, rejectInfo } = await openOnReplicas()
+    const first = connect()
+    await first.repair()
+    await first.namespace('sessions', { originals: true }).set('ada', 1)
+    rejectInfo(error)
+    expect(await connect().namespace('sessions', { originals: true }).get('ada')).toBe(1)
+  })
+
+  it('still detects a restart', async () => {
+    const { servers, links, connect, rejectInfo } = await openOnReplicas()
+    const first = connect()
+    await first.repair()
+    await first.set('key', 'deleted')
+    await command(servers[0], 'SAVE')
+    await first.delete('key')
+    await first.close()
+    await servers[0].restart()
+    rejectInfo(PASSING_REFUSALS.elastiCacheServerless)
+    links[1]!.begin({ what: 'cut' })
+    expect(await connect().get('key')).toBeUndefined()
+  })
+
+  it('still detects a restart that clients with INFO have missed, because the marker has no run_id', async () => {
+    const { servers, links, connect, rejectInfo } = await openOnReplicas()
+    rejectInfo(NO_PERMISSION)
+    const first = connect()
+    await first.repair()
+    await first.set('key', 'deleted')
+    await command(servers[0], 'SAVE')
+    await first.delete('key')
+    await first.close()
+    await servers[0].restart()
+    links[1]!.begin({ what: 'cut' })
+    rejectInfo(undefined)
+    // The first one saves the current run_id, which the second one then finds.
+    for (let i = 0; i < 2; i++) await connect().get('other')
+    rejectInfo(NO_PERMISSION)
+    expect(await connect().get('key')).toBeUndefined()
   })
 })
