@@ -35,8 +35,8 @@ interface NodeSqlite {
 type BetterSqlite = new (path: string, options: object) => NativeDatabase<{ reader: boolean; raw(): Statement }>
 
 const PEER = 'better-sqlite3'
-/** Later major versions of better-sqlite3 crash with a segmentation fault on Node.js 20. */
-const LAST_PEER_FOR_NODE_20 = 12
+/** Later major versions of better-sqlite3 crash with a segmentation fault without Node-API 10 (Node.js 22.14). */
+const LAST_PEER_FOR_NAPI_9 = 12
 /**
  * Earlier versions of better-sqlite3 bundle an SQLite that can corrupt a file with multiple writer processes. The range
  * in package.json still allows them, because npm would otherwise refuse to install this package alongside them, even
@@ -76,7 +76,7 @@ function peerDriver(): Driver {
       )
   } catch (cause) {
     const [reason] = String((cause as Error).message).split('\n')
-    const text = `a cache in a file needs SQLite: use Node 22.13 or later, or run \`npm install ${PEER}@${LAST_PEER_FOR_NODE_20}\` (${reason})`
+    const text = `a cache in a file needs SQLite: use Node 22.13 or later, or run \`npm install ${PEER}@${LAST_PEER_FOR_NAPI_9}\` (${reason})`
     throw new CacheConfigError(text, { code: 'NO_SQLITE', cause })
   }
 }
@@ -104,8 +104,8 @@ function checkPeerVersion(version: string): void {
   if (version.localeCompare(FIRST_SAFE_PEER, 'en', { numeric: true }) < 0) {
     throw new Error(`version ${version} can damage a file that processes share, which is fixed in ${FIRST_SAFE_PEER}`)
   }
-  const isTooNew = Number.parseInt(version, 10) > LAST_PEER_FOR_NODE_20 && process.versions.node.startsWith('20.')
-  if (isTooNew) throw new Error(`version ${version} does not run on Node 20`)
+  const isTooNew = Number.parseInt(version, 10) > LAST_PEER_FOR_NAPI_9 && Number(process.versions.napi) < 10
+  if (isTooNew) throw new Error(`version ${version} does not run on Node ${process.versions.node}`)
 }
 
 function connectionOf<Extras>(
