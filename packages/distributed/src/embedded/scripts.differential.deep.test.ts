@@ -20,7 +20,7 @@ import {
   storeOperation,
 } from '../../test-support/records.js'
 import { CHANGED_RELEASES, TODAY } from '../../test-support/script-releases.js'
-import { DELETION, decodeRecord, encodeRecord, GAP, NUMBER_CODEC } from '../redis/format/envelope.js'
+import { DELETION, decodeRecord, encodeRecord, GAP, NUMBER_CODEC, OWNER_AT } from '../redis/format/envelope.js'
 import { backupMarkerKey, KeySpace } from '../redis/format/keys.js'
 import { encodeMarker, MAX_EXPIRATIONS } from '../redis/format/marker.js'
 import { encodePrefix, MAX_PREFIX_ITEMS, PREFIX_ITEM_BYTES } from '../redis/format/prefix-log.js'
@@ -316,6 +316,31 @@ const mergedExpirations = fc
     return [() => [['SET', 'tag 1', encodeMarker(markerWith({ expirations }))], ...commands]]
   })
 
+/** The commands that a client sends to each kind of server for the same work. */
+type CommandsFor = (server: 'embedded' | 'redis') => Command[]
+
+/**
+ * Uploads records to temporary keys, sometimes twice. Redis moves them into place, whereas an embedded server refuses,
+ * and gets them again as arguments. Either way, no temporary key may remain, even if a record is rejected or repeated.
+ */
+const largeRecords = fc
+  .tuple(some(store, 3), settings, some(fence, 3), fc.boolean())
+  .map(([operations, rest, fences, isRepeated]): CommandsFor => {
+    const waitingKeys = operations.map((_, i) => `temporary ${i}`)
+    const uploads = operations.map(({ envelope }, i): Command => ['SET', waitingKeys[i]!, envelope])
+    const headers = operations.map((each) => ({ ...each, envelope: each.envelope.subarray(0, OWNER_AT) }))
+    const move = [...uploads, applyCommand(headers, rest, { fences, waitingKeys })]
+    return (server) => {
+      const commands = server === 'redis' ? move : [...move, applyCommand(operations, rest, { fences })]
+      return isRepeated ? [...commands, ...commands] : commands
+    }
+  })
+const rivalOfLargeRecords = scriptCallOf(some(fc.oneof(store, tombstone, invalidation), 2)).map(
+  (commandsOf): CommandsFor =>
+    () =>
+      commandsOf(false),
+)
+
 const anyHistory = fc.oneof(
   { weight: 1, arbitrary: mergedExpirations },
   { weight: 5, arbitrary: histories },
@@ -352,6 +377,12 @@ describe.runIf(requireRedis())("CacheNode's TypeScript versions of the Lua scrip
     return { replies: results.slice(0, -KEYS.length), ttls: results.slice(-KEYS.length) as number[] }
   }
 
+  function expectSame(ours: Awaited<ReturnType<typeof run>>, theirs: typeof ours): void {
+    expect(ours.replies.map(plain)).toEqual(theirs.replies.map(plain))
+    const isAlike = (a: number, b: number) => a === b || (a >= 0 && b >= 0 && Math.abs(a - b) < TTL_TOLERANCE)
+    expect(ours.ttls.map((left, i) => (isAlike(left, theirs.ttls[i]!) ? theirs.ttls[i] : left))).toEqual(theirs.ttls)
+  }
+
   // Older clients send their script digests to the current server, which must behave like that release's Lua.
   const eachRelease = it.each([TODAY, ...CHANGED_RELEASES])
   eachRelease('produce the same replies, keys, and TTLs as the Lua from $name for random calls', async (release) => {
@@ -366,15 +397,35 @@ describe.runIf(requireRedis())("CacheNode's TypeScript versions of the Lua scrip
     const property = fc.asyncProperty(scriptCalls, async (drawn) => {
       const commands = drawn.map(release.withItsDigest)
       const [ours, theirs] = await Promise.all([run(clients[0]!, commands), run(clients[1]!, commands)])
-      expect(ours.replies.map(plain)).toEqual(theirs.replies.map(plain))
-      const isAlike = (a: number, b: number) => a === b || (a >= 0 && b >= 0 && Math.abs(a - b) < TTL_TOLERANCE)
-      expect(ours.ttls.map((left, i) => (isAlike(left, theirs.ttls[i]!) ? theirs.ttls[i] : left))).toEqual(theirs.ttls)
+      expectSame(ours, theirs)
       for (const reply of theirs.replies) if (Array.isArray(reply)) for (const answer of reply) answers.add(answer)
     })
     await fc.assert(property, { numRuns: 1440 })
     // The calls must have covered every status except `full`, because a `CacheNode` evicts instead.
     const missing = Object.entries(ScriptStatus).filter(([, answer]) => !answers.has(answer))
     expect(missing).toEqual([['full', ScriptStatus.full]])
+  })
+
+  // Released scripts leave the temporary keys of rejected records to expire, so only the current one is compared.
+  it('end like the Lua for large records that are stored, rejected, or repeated, and leave no copy', async () => {
+    await clients[1]!.pipeline(TODAY.loadScripts)
+    const isRefusal = (reply?: Reply) => /moves no records/.test(JSON.stringify(plain(reply ?? null)))
+    const histories = some(fc.oneof(largeRecords, rivalOfLargeRecords), 6)
+    const property = fc.asyncProperty(histories, async (history) => {
+      const commandsFor: CommandsFor = (server) => [
+        ...history.flatMap((each) => each(server)),
+        ['KEYS', 'temporary *'],
+      ]
+      const [ours, theirs] = await Promise.all([
+        run(clients[0]!, commandsFor('embedded')),
+        run(clients[1]!, commandsFor('redis')),
+      ])
+      // Drop each refusal, and the keys that `run` reads after it.
+      const replies = ours.replies.filter((reply, i) => !isRefusal(reply) && !isRefusal(ours.replies[i - 1]))
+      expectSame({ ...ours, replies }, theirs)
+      expect(theirs.replies.at(-3), 'temporary keys').toEqual([])
+    })
+    await fc.assert(property, { numRuns: 600 })
   })
 
   it('reject a call with truncated or missing arguments, and leave the server running', async () => {
