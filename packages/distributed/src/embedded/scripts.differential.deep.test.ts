@@ -412,10 +412,7 @@ describe.runIf(requireRedis())("CacheNode's TypeScript versions of the Lua scrip
     const isRefusal = (reply?: Reply) => /moves no records/.test(JSON.stringify(plain(reply ?? null)))
     const histories = some(fc.oneof(largeRecords, rivalOfLargeRecords), 6)
     const property = fc.asyncProperty(histories, async (history) => {
-      const commandsFor: CommandsFor = (server) => [
-        ...history.flatMap((each) => each(server)),
-        ['KEYS', 'temporary *'],
-      ]
+      const commandsFor: CommandsFor = (server) => [...history.flatMap((each) => each(server)), ['KEYS', 'temporary *']]
       const [ours, theirs] = await Promise.all([
         run(clients[0]!, commandsFor('embedded')),
         run(clients[1]!, commandsFor('redis')),
