@@ -1,4 +1,5 @@
 /** Whether a failed operation deletes the previous value depends on the operation, the failure, and the namespace. */
+import { cachePut } from '@mtaio/decorators'
 import type { SharedCache } from '@mtaio/distributed'
 import { type CacheBatchError, CacheConnectionError, CacheQuorumError } from '@mtaio/exceptions'
 import { expect, it } from 'vitest'
@@ -70,6 +71,23 @@ it.each([false, true])(
       const left = await other.namespace('space').getMany(['set', 'many', 'forced'])
       expect(new Set(left.values())).toEqual(new Set([originals ? 1 : undefined]))
     }),
+)
+
+it.each([
+  ['read of the previous entry fails', /read/, 2],
+  ['write fails', /write/, 2],
+  ["result can't be serialized", undefined, { method: () => 1 }],
+])('a cachePut whose %s keeps the old value only with originals: true', (_, failing, result) =>
+  onOneServer({}, async ({ testbed, cache, other }) => {
+    for (const originals of [false, true]) {
+      const space = cache.namespace(`${originals}`, { originals })
+      await space.set('token:7', 1)
+      if (failing) new StoreCalls(testbed, space).fail(failing, FAILURES.unknown)
+      const save = cachePut(space, { namespace: 'token', key: () => '7' })(async () => result)
+      await errorOf(save())
+      expect(await other.namespace(`${originals}`).get('token:7')).toBe(originals ? 1 : undefined)
+    }
+  }),
 )
 
 it('a failed set of a new key leaves a tombstone only if the write may still arrive', () =>
