@@ -8,6 +8,7 @@ import { openFile, openRaw, tempPath } from '#kit/clients/cache-files.js'
 import { openCache } from '#kit/clients/open-cache.js'
 import { fillMemory } from '#kit/faults/server-trouble.js'
 import { requireRedis, startRedisServer } from '#kit/servers/redis-server.js'
+import { startRedisCluster } from '#kit/servers/redis-topologies.js'
 
 interface Access {
   write(value: unknown): Promise<unknown>
@@ -23,6 +24,10 @@ function waysInto(cache: SharedCache): Access[] {
     { write: (value) => cache.with({}).set('view', value), read: () => cache.get('view') },
     { write: (value) => inner.set('key', value, { tags: ['tag'] }), read: () => inner.get('key') },
     { write: (value) => cache.getOrSet('forced', () => value, { force: true }), read: () => cache.get('forced') },
+    {
+      write: (value) => inner.getOrSet('forced', () => value, { force: true, tags: ['tag'] }),
+      read: () => inner.get('forced'),
+    },
     { write: (value) => keyv.set('key', value), read: () => keyv.get('key') },
     { write: (value) => driver.setItem('key', value), read: () => driver.getItem('key') },
   ]
@@ -49,9 +54,14 @@ async function expectOnlyCopiesToGo(
 }
 
 describe('a failed write keeps the old value in an originals namespace, but deletes it elsewhere', () => {
-  it.runIf(requireRedis()).each([1, 2])('on %i full Redis servers', async (length) => {
-    const servers = await Promise.all(Array.from({ length }, () => startRedisServer()))
-    await expectOnlyCopiesToGo(openCache(servers, { operationTimeout: 10 }), 'longer'.repeat(100), async () => {
+  it.runIf(requireRedis()).each([
+    ['one full Redis server', async () => [await startRedisServer()], 1],
+    ['two full Redis servers', () => Promise.all([startRedisServer(), startRedisServer()]), 2],
+    ['a full Redis Cluster', async () => (await startRedisCluster({ replicas: false })).masters, 1],
+  ])('on %s', async (_, start, listed) => {
+    const servers = await start()
+    const cache = openCache(servers.slice(0, listed), { operationTimeout: 10 })
+    await expectOnlyCopiesToGo(cache, 'longer'.repeat(100), async () => {
       const ends = await Promise.all(servers.map(fillMemory))
       return () => Promise.all(ends.map((end) => end()))
     })
