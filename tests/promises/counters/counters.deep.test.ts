@@ -113,8 +113,12 @@ describe.runIf(requireRedis())('increments that run concurrently with touch', ()
     expect(await cache.ttl('n')).toBeGreaterThan(800)
   })
 
-  it.for([[[]], [['t']]])('succeed when the server is out of memory (tags: %j)', async ([tags]) => {
-    const server = await startRedisServer()
+  it.each([
+    { isCluster: false, tags: [] },
+    { isCluster: false, tags: ['t'] },
+    { isCluster: true, tags: ['t'] },
+  ])('succeed when the server is out of memory (%j)', async ({ isCluster, tags }) => {
+    const server = isCluster ? (await startOneShardCluster()).masters[0]! : await startRedisServer()
     const cache = openCache([server], PATIENT)
     await cache.set('n', 0, { ttl: 60, tags })
     await fillMemory(server)
