@@ -29,6 +29,12 @@ interface Fault {
   readonly outlastsStart?: boolean
 }
 
+interface Fallback {
+  readonly affects: keyof Detected
+  /** When the client must try the command again, in ms. @defaultValue never */
+  readonly endsAfter?: number
+}
+
 const ERR = { error: PASSING_REFUSALS.elastiCacheServerless }
 const FAULTS: readonly Fault[] = [
   { title: 'ERR at each step', reply: ERR },
@@ -43,11 +49,11 @@ const FAULTS: readonly Fault[] = [
  * Some hosted services forbid these commands with a generic `ERR`, so the client falls back after one. It uses its own
  * clock until the next check, a minute later, or receives changes through pub/sub instead of client tracking.
  */
-const FALLBACKS_AFTER_ERR: Record<string, Partial<Record<keyof Detected, unknown>>> = {
-  TIME: { knowsServerTime: expect.any(Boolean) },
-  HELLO: { usesPubSub: expect.any(Boolean) },
-  'CLIENT TRACKING': { usesPubSub: expect.any(Boolean) },
-  PING: { usesPubSub: expect.any(Boolean) },
+const FALLBACKS_AFTER_ERR: Record<string, Fallback> = {
+  TIME: { affects: 'knowsServerTime', endsAfter: 60_000 },
+  HELLO: { affects: 'usesPubSub' },
+  'CLIENT TRACKING': { affects: 'usesPubSub' },
+  PING: { affects: 'usesPubSub' },
 }
 
 const KEYS = Array.from({ length: 6 }, (_, i) => `key ${i}`)
@@ -158,12 +164,18 @@ describe.runIf(requireRedis()).each(TOPOLOGIES)('a new client on the $kind topol
     })
     await Promise.all([started, ...invalidations])
 
-    const expected = { ...healthy, ...(fault.reply === ERR && FALLBACKS_AFTER_ERR[step.name]) }
-    await vi.waitFor(async () => {
-      expect(await countBystanders(client.cache)).toEqual(ALL_BYSTANDERS)
-      if (step.nearCache) expect(await isNearHit(client.cache, 'near'), 'near hit').toBe(true)
-      expect(await client.detected()).toEqual(expected)
-    }, PATIENCE)
+    const worksWith = (expected: Detected): Promise<void> =>
+      vi.waitFor(async () => {
+        expect(await countBystanders(client.cache)).toEqual(ALL_BYSTANDERS)
+        if (step.nearCache) expect(await isNearHit(client.cache, 'near'), 'near hit').toBe(true)
+        expect(await client.detected()).toEqual(expected)
+      }, PATIENCE)
+    const fallback = fault.reply === ERR ? FALLBACKS_AFTER_ERR[step.name] : undefined
+    await worksWith({ ...healthy, ...(fallback && { [fallback.affects]: expect.any(Boolean) }) })
+    if (fallback?.endsAfter) {
+      client.skip(fallback.endsAfter)
+      await worksWith(healthy)
+    }
     return hasFailed
   }
 
