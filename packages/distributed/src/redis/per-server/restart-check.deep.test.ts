@@ -6,6 +6,7 @@ import { PASSING_REFUSALS } from '#kit/servers/hosted-services.js'
 import { IN_MEMORY, requireRedis, startRedisServer } from '#kit/servers/redis-server.js'
 import { command } from '#kit/servers/redis-topologies.js'
 import { startRestartable } from '#kit/servers/restartable-server.js'
+import { KeySpace } from '../format/keys.js'
 import type { RedisStore } from '../store/redis-store.js'
 import { stringsOf, textOf } from '../transport/reply.js'
 import type { Fetch, Fetched } from './commands/fetch.js'
@@ -113,12 +114,16 @@ describe.runIf(requireRedis())('a client whose INFO is rejected, unlike those be
     expect(await connect().get('key')).toBeUndefined()
   })
 
-  it('still detects a restart that clients with INFO have missed, because the marker has no run_id', async () => {
+  it.each([
+    ['the marker', []],
+    ["an evicted marker's backup", new KeySpace('mtaio').markers],
+  ])('still detects a restart that clients with INFO have missed, because %s has no run_id', async (_, evicted) => {
     const { servers, links, connect, rejectInfo } = await openOnReplicas()
     rejectInfo(NO_PERMISSION)
     const first = connect()
     await first.repair()
     await first.set('key', 'deleted')
+    for (const key of evicted) expect(await command(servers[0], 'DEL', key)).toBe(1)
     await command(servers[0], 'SAVE')
     await first.delete('key')
     await first.close()
