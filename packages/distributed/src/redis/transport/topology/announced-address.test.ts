@@ -18,3 +18,15 @@ it.each(['10.0.0.7:6379', 'shard-1.example.com:6379'])('the server %s gets a ren
   certificate = 'new'
   expect({ ...tls }.cert).toBe('new')
 })
+
+it("a getter for an announced server's certificate runs on the user's own object", () => {
+  const certificates = new WeakMap<object, string>()
+  const tls = {
+    get cert() {
+      return certificates.get(this)
+    },
+  }
+  certificates.set(tls, 'current')
+  const given = { id: 'cache', host: 'cache.example.com', port: 6379, tls }
+  expect({ ...announcedAddress('10.0.0.7:6379', given).tls }.cert).toBe('current')
+})
