@@ -20,5 +20,6 @@ if (existsSync(join(root, 'benchmarks', `${program}.ts`))) {
     existsSync(join(root, 'benchmarks', each, 'run.ts')),
   )
   console.error(`npm run bench -- NAME, one of: ${names.join(', ')}; benchmarks/README.md describes them`)
-  process.exitCode = 2
+  // Asking for the list isn't an error.
+  if (name !== '') process.exitCode = 2
 }

@@ -7,7 +7,8 @@ const [name, ...args] = process.argv.slice(2)
 const names = readdirSync(join(root, 'examples')).filter(canStart)
 if (!names.includes(name)) {
   console.error(`Usage: npm run example -- NAME, where NAME is one of: ${names.join(', ')}`)
-  process.exit(1)
+  // Asking for the list isn't an error.
+  process.exit(name === undefined ? 0 : 1)
 }
 const folder = `examples/${name}`
 // An example with a lockfile of its own brings a framework that is no part of the workspace.

@@ -1,8 +1,12 @@
 /** `node scripts/options-page.mjs` generates the tables in docs/options.md from the option types and their TSDoc. */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
-import ts from 'typescript'
-import { shortType } from './lib/short-type.mjs'
+import { prepare } from './lib/run.mjs'
+
+// In a fresh clone, TypeScript can only be imported after the installation.
+await prepare()
+const { default: ts } = await import('typescript')
+const { shortType } = await import('./lib/short-type.mjs')
 
 const root = new URL('../', import.meta.url)
 const PAGE = new URL('docs/options.md', root)
