@@ -11,11 +11,13 @@ import { infoOf } from '#kit/clients/server-keys.js'
 import { closeAfterTest, type RedisServer, requireRedis, startRedisServer } from '#kit/servers/redis-server.js'
 import { startOneShardCluster } from '#kit/servers/redis-topologies.js'
 import type { DistributedCache } from '../../../packages/distributed/src/index.js'
+import { formatKeyOf } from '../../../packages/distributed/src/redis/format/keys.js'
 
 type Cache = DistributedCache<unknown>
 /** Changes the key `k` with the client `a`. The client `b` is its rival. */
 type Write = (a: Cache, value: string, b: Cache) => Promise<unknown>
 
+const PATIENT = { timeout: 8000, interval: 10 }
 const FORCE = { force: true }
 const TAGGED = { tags: ['t'] }
 const set: Write = (a, v) => a.set('k', v)
@@ -122,9 +124,13 @@ describe.runIf(requireRedis()).each<[string, () => Promise<readonly RedisServer[
       for (const redis of clients) await redis.pipeline().flushall().config('RESETSTAT').exec()
       const quorums = { replicationFactor: servers.length, writeQuorum: servers.length }
       const open = () => openCache(servers, { ...quorums, operationTimeout: 60, defaultTtl: '1m', compression: false })
-      await write(open(), 'x'.repeat(size), open())
+      // A client that finds another's keys on only some replicas takes the rest for restarted, and leaves resync notes.
+      const first = open()
+      await first.start()
+      for (const redis of clients) await vi.waitUntil(() => redis.exists(formatKeyOf('mtaio')), PATIENT)
+      await write(first, 'x'.repeat(size), open())
 
-      for (const redis of clients) await vi.waitFor(() => expectFootprint(redis, kinds, size), 8000)
+      for (const redis of clients) await vi.waitFor(() => expectFootprint(redis, kinds, size), PATIENT)
       for (const server of servers) expect(await infoOf(server, 'expired_keys'), 'keys left to expire').toBe(0)
     })
   })
