@@ -48,12 +48,15 @@ const EFFECTS: Record<string, (long: Duration, a: Cache<any>, b: Cache<any>) => 
 }
 
 describe.each(cachePairs())('%s', (_, open) => {
-  describe.each(Object.entries(EFFECTS))('%s', (_, takesEffect) => {
-    it.each(DURATIONS)('%s', async (duration) => {
-      const [a, b] = await open()
-      using emitWarning = vi.spyOn(process, 'emitWarning')
-      expect([await takesEffect(duration, a, b), emitWarning.mock.calls]).toEqual([true, []])
-    })
+  // The options share a pair of clients, because a cluster takes two seconds to start.
+  it.each(DURATIONS)('every option takes effect with a duration of %s', async (duration) => {
+    const [a, b] = await open()
+    using emitWarning = vi.spyOn(process, 'emitWarning')
+    for (const [index, [option, takesEffect]] of Object.entries(EFFECTS).entries()) {
+      const name = `option${index}`
+      const outcome = await takesEffect(duration, a.namespace(name), b.namespace(name)).catch((error) => error)
+      expect.soft([outcome, emitWarning.mock.calls.splice(0)], option).toEqual([true, []])
+    }
   })
 })
 
