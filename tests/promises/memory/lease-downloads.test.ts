@@ -2,7 +2,7 @@
 import type { Cache, GetOrSetOptions } from '@mtaio/core'
 import { describe, expect, it } from 'vitest'
 import { deepRepeats } from '#kit/deep-repeats.js'
-import { interceptCommands } from '#kit/simulated/commands.js'
+import { interceptCommands, recordCommands } from '#kit/simulated/commands.js'
 import { beginLoad, inScenario, ONE_SERVER, REDIS_CLUSTER, TWO_REPLICAS } from '#kit/simulated/scenario.js'
 
 const PREVIOUS = 'x'.repeat(100_000)
@@ -45,3 +45,15 @@ describe.each([ONE_SERVER, ...deepRepeats(REDIS_CLUSTER, TWO_REPLICAS)])('on $na
     )
   })
 })
+
+it('a small stale value is polled with one read, because a separate check would cost more', () =>
+  inScenario(ONE_SERVER, async ({ testbed, node, cache, other }) => {
+    const options = { ...OPTIONS, ...STALE }
+    await other.getOrSet('key', () => 'small', options)
+    await other.expire('key')
+    const holder = await beginLoad(other, 'key', options)
+    const waiter = cache.getOrSet('key', () => 'loaded by the waiter', options)
+    const headerReads = recordCommands(node, /^GETRANGE mtaio:key/)
+    await testbed.sleep(2000)
+    expect([await holder.finish('loaded'), await waiter, headerReads]).toEqual(['loaded', 'loaded', []])
+  }))
