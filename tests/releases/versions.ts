@@ -24,7 +24,7 @@ export const COMMITS = {
   '1.19.0': '4d867af',
   '1.19.1': 'c05fe0f',
   '1.19.2': '33f047e',
-  '1.19.3': '4a2f048',
+  '1.19.3': '2848df9',
 } as const
 
 export type ReleaseVersion = keyof typeof COMMITS
