@@ -19,6 +19,7 @@ interface SourceFile {
 
 const MAX_FILE_BYTES = 60_000
 const MAX_TEXTS = 2000
+const LONG_TEXT = 50_000
 
 /** @param root - the repository's root directory, with its dependencies installed */
 export function kindsFrom(root: string): Kind[] {
@@ -50,6 +51,7 @@ export function kindsFrom(root: string): Kind[] {
     { name: 'record of 8 fields, parsed', count: 20_000, make: (i) => JSON.parse(at(json, i)) },
     { name: 'record, structuredClone', count: 20_000, make: (i) => structuredClone(at(records, i)) },
     { name: 'record, class with a Date', count: 20_000, make: (i) => new FileRecord(JSON.parse(at(json, i))) },
+    { name: 'row of 60 columns, one long text', count: 1000, make: (i) => JSON.parse(wideRow(i, at(texts, i))) },
     { name: 'page of 40 records', count: 2000, make: (i) => JSON.parse(at(pages, i)) },
     { name: 'array of 2,000 records', count: 40, make: () => JSON.parse(long) },
     { name: 'package.json, parsed', count: 4000, make: (i) => JSON.parse(at(manifests, i).toString()) },
@@ -105,6 +107,13 @@ function recordOf(id: number, path: string, bytes: Buffer) {
     share: bytes.length / MAX_FILE_BYTES,
     head: text.slice(0, 80),
   }
+}
+
+/** Returns the JSON of a table row whose size depends almost entirely on one column. */
+function wideRow(id: number, text: Buffer): string {
+  const body = text.toString().padEnd(LONG_TEXT, ' ').slice(0, LONG_TEXT)
+  const columns = Array.from({ length: 60 }, (_, at) => [`column${at}`, at === 2 ? body : id + at])
+  return JSON.stringify(Object.fromEntries(columns))
 }
 
 function filesBelow(folder: string): SourceFile[] {
