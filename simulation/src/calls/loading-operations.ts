@@ -60,7 +60,7 @@ function getOrSetMany(actor: Actor, step: Step): Reads {
 
 async function getChild({ client }: Actor, { key }: Step): Reads {
   let reads: readonly Call[] = []
-  await client.record([{ kind: 'read', key }], (calls) => {
+  await client.record([{ kind: 'read', key, renews: true }], (calls) => {
     reads = calls
     return client.cache.get(key)
   })
