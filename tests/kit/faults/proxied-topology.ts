@@ -17,15 +17,15 @@ const ANNOUNCED_PORT = /(?<=127\.0\.0\.1(?::|\r\n:|\r\n(?:\$4\r\nport\r\n)?\$5\r
 const STAND_IN = /ERR unknown command [`']fail:(.*?)[`'].*/g
 
 export class ProxiedTopology {
-  /** Returns the fault that replaces a command, or `undefined` to forward it. */
-  intercept: (command: readonly string[]) => CommandFault | undefined = () => undefined
+  /** Returns the fault that replaces a command, or `undefined` to forward it. `address` is the receiving proxy's. */
+  intercept: (command: readonly string[], address: string) => CommandFault | undefined = () => undefined
 
   private constructor(private readonly proxies: readonly FaultProxy[]) {
     for (const proxy of proxies) {
       // The proxy only parses commands if `refuse` is set.
       proxy.refuse = () => undefined
       proxy.rewrite = (command) => {
-        const fault = this.intercept(command.map(String))
+        const fault = this.intercept(command.map(String), addressOf(proxy))
         if (fault === 'reset') proxy.reset()
         return typeof fault === 'object' ? [`fail:${fault.error}`] : command
       }
@@ -39,7 +39,7 @@ export class ProxiedTopology {
 
   /** The proxies' addresses, in the order of their servers. */
   get addresses(): string[] {
-    return this.proxies.map(({ port }) => `127.0.0.1:${port}`)
+    return this.proxies.map(addressOf)
   }
 
   /** Resets every open connection. New ones work. */
@@ -57,4 +57,8 @@ export class ProxiedTopology {
       String(this.proxies.find(({ target }) => target === Number(port))?.port ?? port)
     return Buffer.from(data.toString('latin1').replace(ANNOUNCED_PORT, proxyPortOf).replace(STAND_IN, '$1'), 'latin1')
   }
+}
+
+function addressOf({ port }: FaultProxy): string {
+  return `127.0.0.1:${port}`
 }
