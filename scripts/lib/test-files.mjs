@@ -49,6 +49,11 @@ export function filesOfDeepRun() {
   )
 }
 
+/** @returns {string[]} */
+export function deepTestFiles() {
+  return sourcesIn('').filter((path) => path.endsWith('.deep.test.ts'))
+}
+
 /**
  * Importing the sources costs more than most tests do, so files run one after another in the same process where they can.
  *
