@@ -6,10 +6,10 @@ import { exampleWith } from './printed.js'
 import { runRecipe, userDatabase } from './run-recipe.js'
 
 const CACHE = 'core/src/cache.ts'
-const PUT_AND_EVICT = 'decorators/src/put-and-evict.ts'
+const PUT_AND_EVICT = 'decorators/src/writes/put-and-evict.ts'
 const load = exampleWith(CACHE, "getOrSet('user:7'")
 const loadMany = exampleWith(CACHE, 'getOrSetMany')
-const memoize = exampleWith('decorators/src/memoize.ts', 'cache hit')
+const memoize = exampleWith('decorators/src/reads/memoize.ts', 'cache hit')
 const deletes = ['delete', 'deleteByTag'].map(
   (method) => [method, exampleWith(CACHE, `cache.${method}('user:7')`)] as const,
 )

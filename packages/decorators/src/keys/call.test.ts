@@ -2,7 +2,7 @@
 import { TTLCache } from '@mtaio/core'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { hasMinifiedName } from '../names/fingerprint.js'
-import { withCache } from '../with-cache.js'
+import { withCache } from '../reads/with-cache.js'
 
 type Find = (...args: unknown[]) => Promise<unknown>
 
