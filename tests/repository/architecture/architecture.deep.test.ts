@@ -32,7 +32,8 @@ describe('the packages', () => {
 
   it('import only lower-level packages', () => expect(rules.packageArrows(graph)).toEqual([]))
   it('have no forbidden imports between modules', () => expect(rules.nevers(graph)).toEqual([]))
-  it('respect the layer order in @mtaio/distributed', () => expect(rules.layers(graph)).toEqual([]))
+  it('respect the layer order in @mtaio/distributed and @mtaio/decorators', () =>
+    expect(rules.layers(graph)).toEqual([]))
   it('keep sockets out of the shared cache layer', () => expect(rules.seam(graph)).toEqual([]))
   it('inspect the Redis topology in only one place', () => expect(rules.topology(graph)).toEqual([]))
   it('access legacy formats only through RecordFormat', () => expect(rules.oldFormats(graph)).toEqual([]))
@@ -156,6 +157,12 @@ describe('the architecture rules', () => {
       { [`packages/distributed/src/${lower}/a.ts`]: `import 'packages/distributed/src/${upper}/b.ts'` },
       new RegExp(`${lower} must not import ${upper}`),
     ]),
+    [
+      "the decorators' wrapper importing their reads",
+      rules.layers,
+      { 'packages/decorators/src/wrapper/a.ts': `import 'packages/decorators/src/reads/b.ts'` },
+      /wrapper must not import reads/,
+    ],
     [
       "a folder that isn't assigned to a layer",
       rules.layers,

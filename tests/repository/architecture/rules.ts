@@ -31,8 +31,7 @@ const UNUSABLE_IN_TESTS: Readonly<Record<string, RegExp | undefined>> = {
   TextDecoder: /\/(built-in-values|binlog\/bytes)\.ts$|\/adapters\/next\//,
 }
 const DISTRIBUTED = 'packages/distributed/src/'
-/** The folders of distributed from top to bottom. Each imports only those below it. */
-const LAYERS = [
+const DISTRIBUTED_LAYERS = [
   'cli',
   'create',
   'embedded',
@@ -53,8 +52,26 @@ const LAYERS = [
   'builtins',
   'event-loop',
 ]
-/** The package's entry points. They may import any layer, but no layer may import them. */
-const ENTRIES = ['index', 'edge', 'testing', 'deprecated']
+const DECORATORS_LAYERS = [
+  'reads',
+  'writes',
+  'deprecated',
+  'invalidation',
+  'wrapper',
+  'names',
+  'messages',
+  'keys',
+  'types',
+  'schema-types',
+]
+/**
+ * A package's folders from top to bottom, each of which imports only those below it. Its entry points may import any
+ * layer, but no layer may import them.
+ */
+const LAYERED: Readonly<Record<string, { readonly layers: readonly string[]; readonly entries: readonly string[] }>> = {
+  distributed: { layers: DISTRIBUTED_LAYERS, entries: ['index', 'edge', 'testing', 'deprecated'] },
+  decorators: { layers: DECORATORS_LAYERS, entries: ['index'] },
+}
 /** The parts of `distributed` that must be pure functions. */
 const PURE = ['store/', 'redis/format/', 'redis/replicas/placement.ts']
 /** The layers that work over any store. */
@@ -149,17 +166,18 @@ export const nevers: Rule = (graph) =>
     return undefined
   })
 
-/** Each folder of distributed imports only those below it, and has a place in that order. */
-export const layers: Rule = (graph) => [
-  ...each(graph, (file, imported) => {
-    if (packageOf(file.path) !== 'distributed' || packageOf(imported) !== 'distributed') return undefined
-    const [from, to] = [roomOf(file.path), roomOf(imported)]
-    return LAYERS.indexOf(to) < LAYERS.indexOf(from) ? `${from} must not import ${to}, which is above it` : undefined
-  }),
-  ...[...new Set([...graph.keys()].filter((path) => packageOf(path) === 'distributed').map(roomOf))]
-    .filter((room) => !LAYERS.includes(room) && !ENTRIES.includes(room))
-    .map((room) => `${room} has no place among the layers: add it`),
-]
+/** Each folder of a layered package imports only those below it, and has a place in that order. */
+export const layers: Rule = (graph) =>
+  Object.entries(LAYERED).flatMap(([name, { layers, entries }]) => [
+    ...each(graph, (file, imported) => {
+      if (packageOf(file.path) !== name || packageOf(imported) !== name) return undefined
+      const [from, to] = [roomOf(file.path), roomOf(imported)]
+      return layers.indexOf(to) < layers.indexOf(from) ? `${from} must not import ${to}, which is above it` : undefined
+    }),
+    ...[...new Set([...graph.keys()].filter((path) => packageOf(path) === name).map(roomOf))]
+      .filter((room) => !layers.includes(room) && !entries.includes(room))
+      .map((room) => `${room} has no place among the layers: add it`),
+  ])
 
 /** The shared cache uses a store only through its interface, and doesn't open sockets. */
 export const seam: Rule = (graph) =>
