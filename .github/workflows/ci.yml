@@ -77,7 +77,7 @@ jobs:
         with:
           # The oldest supported version. Most deep files run on Node 24 all the same.
           node-version: 20
-      # .ci/install takes PostgreSQL 14 and 18, and MySQL, from conda-forge.
+      # .ci/install takes PostgreSQL 14 and 18, MySQL, and Valkey from conda-forge.
       - uses: mamba-org/setup-micromamba@v3
       # The tests of a full disk mount a small one in a user namespace. Ubuntu forbids that by default, and they would be skipped.
       - run: sudo sysctl --ignore --write kernel.apparmor_restrict_unprivileged_userns=0

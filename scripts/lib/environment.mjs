@@ -15,7 +15,8 @@ const DEVELOPER_SETTINGS = [
 ]
 
 /** The variables that configure the tests themselves. */
-const TEST_SETTINGS = /^MTAIO_(CASES|SEED|THIRD|RECORD|REDIS_SERVER|POSTGRES(_\d+)?_BIN|MYSQLD|MARIADBD|CHROMIUM)$/
+const TEST_SETTINGS =
+  /^MTAIO_(CASES|SEED|THIRD|RECORD|REDIS_SERVER|VALKEY|POSTGRES(_\d+)?_BIN|MYSQLD|MARIADBD|CHROMIUM)$/
 
 /** @param {Record<string, string | undefined>} [env] */
 export function removeDeveloperSettings(env = process.env) {

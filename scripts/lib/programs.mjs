@@ -23,6 +23,13 @@ const PROGRAMS = [
     isInstalled: () => process.platform !== 'win32' && (isOnPath('initdb') || hasDebianPostgres()),
   },
   {
+    tests: 'tests of commands from Redis 7.2',
+    debianPackage: 'valkey',
+    variable: 'MTAIO_VALKEY',
+    isInstalled: () => existsSync('/opt/mtaio/valkey/bin/valkey-server'),
+    isDeep: true,
+  },
+  {
     tests: 'tests against MySQL',
     debianPackage: 'mysql-8.4',
     variable: 'MTAIO_MYSQLD',
