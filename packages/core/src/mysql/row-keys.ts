@@ -78,7 +78,9 @@ export function keyOfCell({ name, normalizer }: FollowedColumn, cell: Cell): str
 }
 
 function valueKey(column: string, normalized: string): string {
-  return `${column}=${textOf(normalized.slice(0, MAX_KEY_LENGTH))}`
+  // Copy a long value's characters, because a slice would keep the whole value in memory for as long as its key.
+  const start = normalized.length > MAX_KEY_LENGTH ? [...normalized.slice(0, MAX_KEY_LENGTH)].join('') : normalized
+  return `${column}=${textOf(start)}`
 }
 
 function nullKey(column: string): string {
