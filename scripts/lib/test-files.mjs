@@ -8,7 +8,7 @@ const root = fileURLToPath(new URL('../../', import.meta.url))
 /** Signs that a quick test has more cases in the deep run, which is also the only one that installs SWC. */
 const HAS_DEEP_CASES = /fast-check|random-cases|deep-repeats|hasSwc/
 /** The bounds of such tests are those of one garbage collector, so they do not move to a later Node. */
-const MEASURES_GARBAGE = /WeakRef|memoryUsage|expose[-_]gc/
+const MEASURES_GARBAGE = /WeakRef|memoryUsage|expose[-_]gc|\/retention\.js/
 
 /** Signs that a test file changes its process, or depends on what earlier files have left in it. */
 const NEEDS_OWN_PROCESS = [
