@@ -133,3 +133,28 @@ it.each<[string, string[]]>([
     expect(codes).toEqual(expected)
   }),
 )
+
+it('repair() keeps both copies and rejects while a distant replica lags, and succeeds once the writes pause', () =>
+  onStandalone({ servers: 3, readQuorum: 2 }, async ({ testbed, first, second, third }) => {
+    const settings = { readQuorum: 2, defaultTtl: '1d' }
+    const before = testbed.client('before', settings, { nodes: [first.id, second.id] })
+    await before.cache.setMany(manyEntries(100))
+    await before.cache.close()
+    await testbed.sleep(6000)
+    delayCommands(second, () => true, 70)
+    const [writer, operator] = [testbed.client('writer', settings), testbed.client('operator', settings)]
+    let isWriting = true
+    const keepWriting = async () => {
+      for (; isWriting; await testbed.sleep(100)) writer.cache.set('{key}traffic', 'value').catch(() => undefined)
+    }
+    const writing = keepWriting()
+    await testbed.sleep(2000)
+    const copies = () => [first, second, third].flatMap(entriesOn).length
+
+    await expect(repair(operator.set)).rejects.toMatchObject({ code: 'CATCHING_UP' })
+    expect(copies()).toBe(200)
+    isWriting = false
+    await writing
+    await repair(operator.set)
+    expect([copies(), await operator.cache.getMany(manyEntries(100).keys())]).toEqual([200, manyEntries(100)])
+  }))
