@@ -1,5 +1,6 @@
 import { onTestFinished, vi } from 'vitest'
-import { systemClock } from '../../../packages/core/src/async/clock.js'
+import { exactClock, systemClock } from '../../../packages/core/src/async/clock.js'
+import { LoopClock } from '../../../packages/distributed/src/shared-cache/loop-clock.js'
 
 /** Returns a function that lets time pass for followers and cached queries. A frozen clock moves only by that function. */
 export function takeClock({ isFrozen = false } = {}): (ms: number) => void {
@@ -8,6 +9,22 @@ export function takeClock({ isFrozen = false } = {}): (ms: number) => void {
   let skipped = 0
   const spy = vi.spyOn(systemClock, 'now').mockImplementation(() => (isFrozen ? start : now()) + skipped)
   onTestFinished(() => spy.mockRestore())
+  return (ms) => {
+    skipped += ms
+  }
+}
+
+/** Returns a function that lets time pass for a shared cache's deadlines, without looking like a blocked event loop. */
+export function takeLoopClock(): (ms: number) => void {
+  const { now } = exactClock
+  let skipped = 0
+  const spies = [
+    vi.spyOn(exactClock, 'now').mockImplementation(() => now() + skipped),
+    vi.spyOn(LoopClock.prototype as any, 'discountBlock').mockReturnValue(false),
+  ]
+  onTestFinished(() => {
+    for (const spy of spies) spy.mockRestore()
+  })
   return (ms) => {
     skipped += ms
   }
