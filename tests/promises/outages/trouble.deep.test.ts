@@ -183,6 +183,8 @@ describe.runIf(requireRedis())('when the server stalls', () => {
       sleep(100).then(() => hurried.set('copy', 'new')),
     ])
     expect(saves.map(({ status }) => status)).toEqual(['rejected', 'rejected', 'rejected'])
+    // A caller can time out just before its write does. Keep stalling, or that write could still succeed.
+    await expect(hurried.get('copy')).rejects.toThrow()
     await command(server, 'CLIENT', 'UNPAUSE')
     await caughtUp(cache, 'copy')
     for (const id of ['loaded', 'replaced']) expect(await sessionsIn(other).get(id)).toMatchObject({ user: 'ada' })
