@@ -25,6 +25,7 @@ export const COMMITS = {
   '1.19.1': 'c05fe0f',
   '1.19.2': '33f047e',
   '1.19.3': '2848df9',
+  '1.19.4': 'cd09c2b',
 } as const
 
 export type ReleaseVersion = keyof typeof COMMITS
