@@ -1,7 +1,4 @@
-/**
- * `npm run record-release -- COMMIT` records the API and the stored data of a release in tests/releases/VERSION,
- * and deletes the API reports of earlier releases that the new ones cover.
- */
+/** `npm run record-release -- COMMIT` records the data that a release stores, in tests/releases/VERSION. */
 import { delimiter, dirname } from 'node:path'
 import { become, prepare } from './lib/run.mjs'
 import { sqliteNode } from './lib/sqlite-node.mjs'
