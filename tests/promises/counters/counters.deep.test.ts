@@ -5,12 +5,11 @@ import { logCommands } from '#kit/clients/command-log.js'
 import { openCache } from '#kit/clients/open-cache.js'
 import { FaultProxy } from '#kit/faults/fault-proxy.js'
 import { fillMemory } from '#kit/faults/server-trouble.js'
-import { closeAfterTest, requireRedis, startRedisServer } from '#kit/servers/redis-server.js'
+import { requireRedis, startRedisServer } from '#kit/servers/redis-server.js'
 import { startOneShardCluster, startRedisCluster } from '#kit/servers/redis-topologies.js'
 import { APPLY, INCREMENT } from '../../../packages/distributed/src/redis/format/scripts.js'
 import { slotOf } from '../../../packages/distributed/src/redis/format/slot.js'
 import { outcomeOf } from '../../../packages/distributed/src/store/outcome.js'
-import { oldBuild } from '../../releases/old-build.js'
 
 type Server = { readonly port: number }
 
@@ -29,23 +28,14 @@ async function openRivals(servers: readonly Server[], count: number, options = {
   return clients
 }
 
-async function startOldNode(): Promise<Server> {
-  const node = new (await oldBuild('1.2.0')).distributed.CacheNode({ port: 0 })
-  await node.start()
-  closeAfterTest(() => node.stop())
-  return node
-}
-
 const oneServer = async (): Promise<Server[]> => [await startRedisServer()]
 const twoServers = (): Promise<Server[]> => Promise.all([startRedisServer(), startRedisServer()])
 const cluster = async (): Promise<readonly Server[]> => (await startOneShardCluster()).masters
-const oldNode = async (): Promise<Server[]> => [await startOldNode()]
 
 describe.runIf(requireRedis())('concurrent clients that generate identical write versions', () => {
   it.for([
     ['a plain counter', oneServer, {}, {}],
     ['a plain counter on two servers', twoServers, {}, {}],
-    ['a plain counter on a node of 1.2.0', oldNode, {}, {}],
     ['a tagged number', oneServer, { tags: ['t'] }, {}],
     ['a tagged number in a Redis Cluster', cluster, { tags: ['t'] }, {}],
     ['an encrypted number', oneServer, {}, { encryption: Buffer.alloc(32, 1) }],

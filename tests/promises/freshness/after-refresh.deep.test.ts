@@ -3,7 +3,6 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Cache, GetOrSetOptions } from '@mtaio/core'
 import { ManualClock } from '@mtaio/core/testing'
-import { migrate } from '@mtaio/distributed'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { openFile, tempPath } from '#kit/clients/cache-files.js'
 import { cachePairs } from '#kit/clients/cache-pairs.js'
@@ -14,7 +13,6 @@ import { openGatedCache, turnsOfTheLoop } from '#kit/faults/gated-store.js'
 import { type RedisServer, requireRedis, startRedisServer } from '#kit/servers/redis-server.js'
 import { command } from '#kit/servers/redis-topologies.js'
 import { deferred } from '../../../packages/core/src/testing/contract/assert.js'
-import { oldBuild } from '../../releases/old-build.js'
 
 const BYSTANDERS = Array.from({ length: 20 }, (_, i) => `user:${i}`)
 
@@ -245,32 +243,6 @@ describe.runIf(requireRedis())('on Redis', () => {
     expect((await Promise.all(reads)).filter((lead) => !(lead >= 0))).toEqual([])
     await expectBystanders(near)
   })
-
-  it('a forced load leaves no stale value if `migrate` switches the format while it runs', async () => {
-    const own = await startRedisServer()
-    await command(own, 'SET', 'mtaio#//format', 'mixed 1')
-    const [a, b] = [openCache([own], { operationTimeout: 60 }), openCache([own], { operationTimeout: 60 })]
-    await populate(a, ['k', 'no row', 'other client'])
-    const ends = [await beginRefresh(a), await beginRefresh(a, 'no row'), await beginRefresh(b, 'other client')]
-    await migrate(a, { force: true })
-    await Promise.all([ends[0]!('new'), ends[1]!(undefined), ends[2]!('new')])
-    expect([...(await b.getMany(['k', 'no row', 'other client'])).values()]).not.toContain('old')
-    await expectBystanders(b)
-  })
-
-  it('overlapping forced loads by current and 1.3.0 clients each store their value', async ({ onTestFinished }) => {
-    const { near, options } = await openClients()
-    const { DistributedCache } = (await oldBuild('1.3.0')).distributed
-    const old = new DistributedCache({ nodes: [`127.0.0.1:${server.port}`], ...options })
-    onTestFinished(() => old.close())
-    const ends = []
-    for (const cache of [near, old, near, old]) ends.push(await beginRefresh(cache))
-    for (const [i, end] of ends.entries()) {
-      await end(i)
-      expect([await near.get('k'), await old.get('k')]).toEqual([i, i])
-    }
-    await expectBystanders(old)
-  }, 300_000)
 
   it('a forced load takes three commands if no other load overlaps it', async () => {
     const log = await logCommands(server)

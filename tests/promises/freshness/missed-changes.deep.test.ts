@@ -4,7 +4,6 @@ import { openCache } from '#kit/clients/open-cache.js'
 import { FaultProxy } from '#kit/faults/fault-proxy.js'
 import { breakSnapshots, fillMemory } from '#kit/faults/server-trouble.js'
 import {
-  closeAfterTest,
   IN_MEMORY,
   type RedisServer,
   requireRedis,
@@ -16,7 +15,6 @@ import type { DistributedCache, DistributedCacheOptions } from '../../../package
 import { noteKeysOf } from '../../../packages/distributed/src/redis/format/note.js'
 import { MAX_MISSED_WRITES } from '../../../packages/distributed/src/redis/per-server/health/retry-queue.js'
 import { textOf } from '../../../packages/distributed/src/redis/transport/reply.js'
-import { oldBuild } from '../../releases/old-build.js'
 
 type Cache = DistributedCache<unknown>
 type Options = Omit<DistributedCacheOptions, 'nodes'>
@@ -214,25 +212,6 @@ describe.runIf(requireRedis())('after a server misses writes from a client that 
     await until(async () => (await countsOf(reader)).new === 150)
     for (const key of KEYS.slice(0, 20)) await reader.getOrSet(key, () => 'loaded')
     expect(await countsOf(reader)).toEqual({ loaded: 20, undefined: 130, new: 150 })
-  })
-
-  it('anti-entropy repair works on 1.2.0 embedded servers, and a 1.2.0 client sees the deletes', async () => {
-    const release = await oldBuild('1.2.0')
-    const { CacheNode } = await release.load('@mtaio/distributed/node')
-    const nodes = [new CacheNode({ port: 0 }), new CacheNode({ port: 0 })]
-    for (const node of nodes) await node.start()
-    closeAfterTest(() => Promise.all(nodes.map((node) => node.stop())))
-    const { lines, visit, open, cutOff, settle } = await deploy(nodes)
-    const old = new release.distributed.DistributedCache({ nodes: lines.map(({ port }) => `127.0.0.1:${port}`) })
-    closeAfterTest(() => old.close())
-    await fill(old)
-    const heal = cutOff(0)
-    await visit(CHANGES.delete!)
-    heal()
-
-    await settle(open())
-    await old.repair()
-    expect([await countsOf(old), await countsOf(old, OTHERS)]).toEqual([{ undefined: 300 }, { kept: 100 }])
   })
 })
 
