@@ -14,8 +14,6 @@ const LIBRARY = {
   sqlite: 'src/sqlite/index.ts',
   testing: 'src/testing/index.ts',
   edge: 'src/edge.ts',
-  otel: 'src/deprecated/deprecated-otel.ts',
-  prometheus: 'src/deprecated/deprecated-prometheus.ts',
 }
 
 export default defineConfig([
@@ -23,7 +21,7 @@ export default defineConfig([
     ...SHARED_MODULES,
     entry: { ...LIBRARY, cli: 'src/cli/index.ts' },
     // The entries that are left out load nothing of Redis.
-    esbuildPlugins: [sharedChunk(['src/index.ts'], ['node', 'sqlite', 'edge', 'prometheus'])],
+    esbuildPlugins: [sharedChunk(['src/index.ts'], ['node', 'sqlite', 'edge'])],
     format: ['esm', 'cjs'],
     target: 'node20',
     dts: { entry: LIBRARY },

@@ -21,7 +21,6 @@ export {
 export type { Advice, AdviceRow } from '@mtaio/policies/advice'
 export { type CancelTimer, type Clock, systemClock } from './async/clock.js'
 export type * from './cache.js'
-export { type CacheTrace, keyTemplate } from './compat/key-template.js'
 export { aroundTransaction } from './freshness/around-transaction.js'
 export { type Mismatch, type StopVerifying, type VerifyHitsOptions, verifyHits } from './freshness/verify-hits.js'
 export { type Bytes, memoryLimit } from './input/memory-limit.js'

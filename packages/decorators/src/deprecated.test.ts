@@ -67,15 +67,3 @@ it("argumentKey returns the same key as a withCache function's keyOf", () => {
   for (const args of [['7'], [7, { deep: true }, undefined]])
     expect(argumentKey('Users.find', args)).toBe(keyOf(...args))
 })
-
-it('the deprecated negativeTtl option caches errors like errorTtl', async () => {
-  const run = vi.fn(async (): Promise<User> => Promise.reject(new Error('no')))
-  const find = withCache(cache, { negativeTtl: 10 })(run)
-  for (let time = 0; time < 2; time++) await expect(find()).rejects.toThrow('no')
-  expect(run).toHaveBeenCalledOnce()
-})
-
-it('withCache accepts the deprecated lease and earlyRefresh options', async () => {
-  const find = withCache(new TTLCache<number>(), { lease: '5s', earlyRefresh: undefined })(async (id: number) => id)
-  expect(await find(7)).toBe(7)
-})

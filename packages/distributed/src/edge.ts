@@ -43,9 +43,8 @@ const CALLS = [
   ...['get', 'getOrThrow', 'getEntry', 'peek', 'has', 'ttl', 'getMany', 'getOrSet', 'getOrSetMany', 'transaction'],
   ...['set', 'add', 'increment', 'touch', 'take', 'expire', 'delete', 'setMany', 'deleteMany'],
   ...['clear', 'deleteByTag', 'expireByTag', 'deleteByPrefix'],
-  ...['deleteByTags', 'fetch', 'fetchMany', 'inspect'],
 ]
-const SYNCHRONOUS_CALLS = ['entries', 'items', 'keys', 'values', 'getStats', 'resetStats']
+const SYNCHRONOUS_CALLS = ['entries', 'keys', 'values', 'getStats', 'resetStats']
 
 export class DistributedCache extends OfflineCache {
   constructor() {

@@ -28,8 +28,9 @@ export const LOADING_OPERATIONS = {
       : getOrSet(actor, forced)
   },
   getOrSetMany,
-  fetch: (actor, step) => loadByCache(actor, step, [step.key], () => actor.client.cache.fetch(step.key)),
-  fetchMany: (actor, step) => loadByCache(actor, step, step.keys, () => actor.client.cache.fetchMany(step.keys)),
+  getOrSetByCache: (actor, step) => loadByCache(actor, step, [step.key], () => actor.client.cache.getOrSet(step.key)),
+  getOrSetManyByCache: (actor, step) =>
+    loadByCache(actor, step, step.keys, () => actor.client.cache.getOrSetMany(step.keys)),
   withCache: callCached,
   refresh(actor, step) {
     const options = { ...cachedOptionsOf(step), force: true }

@@ -150,7 +150,6 @@ describe('the architecture rules', () => {
       ['redis/per-server', 'redis/replicas'],
       ['redis/replicas', 'redis/legacy'],
       ['redis/store', 'embedded'],
-      ['cli', 'deprecated'],
     ].map(([lower, upper]): (typeof cases)[number] => [
       `${lower} importing ${upper}`,
       rules.layers,

@@ -55,7 +55,6 @@ const DISTRIBUTED_LAYERS = [
 const DECORATORS_LAYERS = [
   'reads',
   'writes',
-  'deprecated',
   'invalidation',
   'wrapper',
   'names',
@@ -69,7 +68,7 @@ const DECORATORS_LAYERS = [
  * layer, but no layer may import them.
  */
 const LAYERED: Readonly<Record<string, { readonly layers: readonly string[]; readonly entries: readonly string[] }>> = {
-  distributed: { layers: DISTRIBUTED_LAYERS, entries: ['index', 'edge', 'testing', 'deprecated'] },
+  distributed: { layers: DISTRIBUTED_LAYERS, entries: ['index', 'edge', 'testing'] },
   decorators: { layers: DECORATORS_LAYERS, entries: ['index'] },
 }
 /** The parts of `distributed` that must be pure functions. */
@@ -92,9 +91,6 @@ const FORMAT_SOURCE = /\.(current|check|whenChecked|refresh|refreshNow|hasChange
 /** The only runtime-specific file in core. It's imported as `#runtime`, through the conditions in package.json. */
 const NODE_ONLY = 'packages/core/src/runtime/node.ts'
 const CLOCK = 'packages/core/src/async/clock.ts'
-/** The files that may import backward-compatible aliases. The hot path must not depend on those aliases. */
-const COMPAT_USERS =
-  /^packages\/core\/src\/((local\/)?compat\/|(local\/(ttl|public-sync)-cache|telemetry\/deprecated-otel|index|engine)\.ts$)/
 
 /** Each database is a separate entry point. They share `core/cdc`, which doesn't depend on either of them. */
 const DATABASES = ['core/postgres', 'core/mysql']
@@ -156,10 +152,7 @@ export const nevers: Rule = (graph) =>
       if (!chooses.includes(file.path)) return 'real I/O is chosen in transport/connect only'
     }
     if (imported === NODE_ONLY) return 'is chosen by the conditions of package.json'
-    if (/^packages\/core\/.*\/compat\//.test(imported) && !COMPAT_USERS.test(file.path))
-      return 'only the entries, TTLCache and its sync import earlier names'
-    if (from !== to && `${to}` in BRIDGES && from !== 'distributed/deprecated')
-      return `${to} is a bridge that users cross`
+    if (from !== to && `${to}` in BRIDGES) return `${to} is a bridge that users cross`
     if (roomOf(imported) === 'testing' && packageOf(imported) && roomOf(file.path) !== 'testing') {
       return 'published code must not import testing/'
     }

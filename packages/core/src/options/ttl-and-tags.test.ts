@@ -11,7 +11,7 @@ function valuesOf(name: string): unknown[] {
 }
 
 const property = fc.record({
-  name: fc.constantFrom('ttl', 'ttl', 'ttl', 'tags', 'tags', 'tags', 'sliding', 'weight', 'negativeTtl', 'tll'),
+  name: fc.constantFrom('ttl', 'ttl', 'ttl', 'tags', 'tags', 'tags', 'sliding', 'weight', 'errorTtl', 'tll'),
   variant: fc.nat(7),
   enumerable: fc.constantFrom(true, true, true, false),
 })

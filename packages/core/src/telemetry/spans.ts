@@ -38,15 +38,13 @@ type Method = (this: any, ...args: any[]) => unknown
 export function wrapMethod(
   target: object,
   name: string,
-  wrapper: (original: Method, self: any, args: unknown[]) => unknown,
+  wrapper: (original: Method, args: unknown[]) => unknown,
 ): () => void {
   const original: Method = Reflect.get(target, name)
   const own = Object.getOwnPropertyDescriptor(target, name)
   let isWrapping = true
-  function wrapped(this: unknown, ...args: unknown[]): unknown {
-    // Fall back to `target` in case the method was passed around unbound.
-    const self = Object.prototype.isPrototypeOf.call(target, this as object) ? this : target
-    return isWrapping ? wrapper(original, self, args) : original.apply(self, args)
+  function wrapped(...args: unknown[]): unknown {
+    return isWrapping ? wrapper(original, args) : original.apply(target, args)
   }
   Reflect.set(target, name, wrapped)
   return () => {

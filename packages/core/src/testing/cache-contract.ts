@@ -1,8 +1,8 @@
 /** A conformance suite for `Cache<T>` implementations that works with any test runner. */
 import type { Cache } from '../cache.js'
+import { checkKnownOptions } from '../input/option-checks.js'
 import type { Check, Checks, ContractOptions } from './contract/checks.js'
 import { disabled } from './contract/disabled.js'
-import { earlierNames } from './contract/earlier-names.js'
 import { exactTime, expiry } from './contract/expiry.js'
 import { fingerprints } from './contract/fingerprints.js'
 import { handles } from './contract/handles.js'
@@ -60,10 +60,6 @@ export interface ContractSupport {
    * asynchronous hooks.
    */
   readonly callOrder?: boolean
-  /** @deprecated Has no effect: every cache keeps stale values. */
-  readonly staleValues?: boolean
-  /** @deprecated Has no effect: no cache keeps a record of removals. */
-  readonly removals?: boolean
 }
 
 /** A named test case to register with your test runner. */
@@ -87,6 +83,7 @@ export interface ContractCase {
  */
 export function cacheContract(subject: CacheContractSubject): ContractCase[] {
   const all = { exactItems: true, exactTime: true, richValues: true, defaultLoaders: true, callOrder: true }
+  checkKnownOptions(subject.supports ?? {}, Object.keys(all), 'supports')
   const supports = { ...all, ...subject.supports }
   const themes: Readonly<Record<string, Checks>> = {
     reading,
@@ -113,7 +110,6 @@ export function cacheContract(subject: CacheContractSubject): ContractCase[] {
     conflicts,
     'the order of calls': supports.callOrder ? order : {},
     'two clients': twoClients,
-    'earlier names': earlierNames,
     'a disabled cache': disabled,
     statistics: { ...statistics, ...(supports.exactItems ? exactItems : unknownItems) },
     events,

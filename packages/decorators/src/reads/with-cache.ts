@@ -1,5 +1,5 @@
 /** `withCache`: memoizes a method, getter, or function. `memoize` shares its implementation. */
-import type { Cache, Duration, GetOrSetOptions, StandardSchema } from '@mtaio/core'
+import type { Cache, GetOrSetOptions, StandardSchema } from '@mtaio/core'
 import {
   checkLoading,
   describeCache,
@@ -42,8 +42,6 @@ export interface WithCacheOptions<T = any, A extends any[] = any[], S = any, O =
    * @defaultValue the schema of the cache's namespace
    */
   schema?: StandardSchema<any, O> | GetOrSetOptions['schema']
-  /** @deprecated Use `errorTtl`. */
-  negativeTtl?: Duration | undefined
 }
 
 const FURTHER: FurtherOptions<WithCacheOptions> = {
@@ -61,8 +59,6 @@ const FURTHER: FurtherOptions<WithCacheOptions> = {
   waitUntil: true,
   sliding: true,
   schema: true,
-  negativeTtl: true,
-  earlyRefresh: true,
   lease: true,
 }
 
@@ -131,9 +127,8 @@ export function memoizer(what: string, source: CacheSource<any, any>, options: W
       [INVALIDATE_ALL]: (self) => removeResults(decorated, self),
     }
   })
-  const { namespace, key, keyThis, tags, resultTags, when, ttl, unless, negativeTtl, ...others } = options
+  const { namespace, key, keyThis, tags, resultTags, when, ttl, unless, ...others } = options
   refuseSyncCache(source)
-  if (negativeTtl !== undefined) others.errorTtl ??= negativeTtl
   checkLoading(others)
   // The loader sets the TTL on a miss, but `refreshAhead` also needs it for entries that `set` or `restore` stored.
   const refreshes = others.refreshAhead ?? describeCache(source as Cache)?.loading?.refreshAhead

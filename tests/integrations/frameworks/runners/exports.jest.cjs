@@ -1,4 +1,4 @@
-/** With jsdom, Jest takes the browser's files for `#compat` and `#runtime`. */
+/** With jsdom, Jest takes the browser's file for `#runtime`. */
 beforeEach(() => jest.resetModules())
 
 test.each([

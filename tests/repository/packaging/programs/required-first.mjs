@@ -19,7 +19,7 @@ for (const argument of process.argv.slice(2)) {
   const files = loadedFiles()
   const names = Object.keys(entry)
   const imported = await import(pathToFileURL(require.resolve(specifiers.at(-1))))
-  // A circle shows in any file that passes a name on, such as `#compat`.
+  // A circle shows in any file that passes a name on.
   const allExports = files.flatMap((path) => Object.entries(require.cache[path].exports))
   report[argument] = {
     bytes: files.reduce((sum, path) => sum + statSync(path).size, 0),

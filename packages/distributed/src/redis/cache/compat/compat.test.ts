@@ -33,30 +33,6 @@ describe.each([
     for (const _ of [1, 2]) await cache.transaction(async (txn) => txn.set('n', (await txn.get('n', 0)) + 1))
     expect(await cache.get('n')).toBe(2)
   })
-
-  it('has deleteByTags and items', async () => {
-    const cache = create()
-    for (const key of ['a', 'b', 'c']) await cache.set(key, key, { tags: [key] })
-    await cache.deleteByTags(['a', 'b'])
-    const items = []
-    for await (const item of cache.items()) items.push(item)
-    expect(items).toEqual([['c', 'c']])
-  })
-
-  it('fetch and fetchMany use the loaders of the constructor, in batches of maxBatchSize', async () => {
-    const loadMany = vi.fn(async (keys: readonly string[]) => new Map(keys.map((key) => [key, key.toUpperCase()])))
-    const cache = create({ loadMany, maxBatchSize: 2 })
-    expect(await cache.fetch('a')).toBe('A')
-    expect([...(await cache.fetchMany(['a', 'b', 'c', 'd'])).values()]).toEqual(['A', 'B', 'C', 'D'])
-    expect(loadMany.mock.calls.map(([keys]) => keys)).toEqual([['a'], ['b', 'c'], ['d']])
-  })
-
-  it('negativeTtl of the constructor remembers a failed load', async () => {
-    const load = vi.fn(() => Promise.reject(new Error('down')))
-    const cache = create({ load, loading: { negativeTtl: 60 } })
-    for (const _ of [1, 2]) await expect(cache.fetch('k')).rejects.toThrow('down')
-    expect(load).toHaveBeenCalledTimes(1)
-  })
 })
 
 describe('encryption with { keys }', () => {

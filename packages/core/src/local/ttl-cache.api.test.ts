@@ -1,20 +1,12 @@
-/** Tests the local cache's 0.1 API. The cache contract covers the methods that all caches share. */
+/** Tests the methods that only a local cache has. The cache contract covers the methods that all caches share. */
 import vm from 'node:vm'
 import { CacheClosedError, CacheConfigError } from '@mtaio/exceptions'
 import { POLICIES } from '@mtaio/policies'
 import { afterEach, describe, expect, it, vi } from 'vitest'
-import { scriptFor } from '../../../test-support/core-process.js'
-import {
-  type CacheDump,
-  EvictionPolicy,
-  keyTemplate,
-  memoryLimit,
-  restore,
-  TTLCache,
-  TTLLFUCache,
-} from '../../index.js'
-import { ManualClock } from '../../testing/manual-clock.js'
-import { coreOf } from '../core-of.js'
+import { scriptFor } from '../../test-support/core-process.js'
+import { type CacheDump, dump, memoryLimit, restore, TTLCache, TTLLFUCache } from '../index.js'
+import { ManualClock } from '../testing/manual-clock.js'
+import { coreOf } from './core-of.js'
 
 afterEach(() => {
   vi.restoreAllMocks()
@@ -77,8 +69,8 @@ describe('cache.sync', () => {
     }
     expect(() => handle.get('k')).toThrow(CacheClosedError)
     const again = cache.sync.namespace('n')
-    expect([...again.items()]).toEqual([['k', 1]])
-    again.deleteByTags(['t'])
+    expect([...again.entries()]).toEqual([['k', 1]])
+    again.deleteByTag(['t'])
     expect(again.size).toBe(0)
     cache.sync[Symbol.dispose]()
     await expect(cache.get('k')).rejects.toThrow(CacheClosedError)
@@ -99,7 +91,7 @@ describe('resize', () => {
       expect([cache.size, reasons]).toEqual([10, Array(90).fill('capacity')])
       cache.resize({ maxSize: 500 })
       fill(1_000)
-      expect([cache.size, cache.dump().entries.length]).toEqual([500, 500])
+      expect([cache.size, dump(cache).entries.length]).toEqual([500, 500])
     },
   )
 
@@ -113,71 +105,40 @@ describe('resize', () => {
     expect([...cache.sync.keys()].sort()).toEqual(['e', 'often'])
   })
 
-  it('accepts maxMemory only for a memory-limited cache, and rejects invalid limits', () => {
-    for (const cache of [new TTLCache({ maxMemory: '1mb' }), new TTLCache(memoryLimit('1mb'))]) {
-      for (let key = 0; key < 100; key++) cache.sync.set(`${key}`, 'x'.repeat(1_000))
-      cache.resize({ maxMemory: '10kb' })
-      expect(cache.size).toBe(9)
-    }
-    for (const limits of [{ maxSize: 0 }, { maxMemory: '1mb' }, { size: 1 }, null]) {
+  it('accepts a memory limit only for a memory-limited cache, and rejects invalid limits', () => {
+    const cache = new TTLCache(memoryLimit('1mb'))
+    for (let key = 0; key < 100; key++) cache.sync.set(`${key}`, 'x'.repeat(1_000))
+    cache.resize(memoryLimit('10kb'))
+    expect(cache.size).toBe(9)
+    for (const limits of [{ maxSize: 0 }, memoryLimit('1mb'), { size: 1 }, null]) {
       expect(() => new TTLCache().resize(limits as never)).toThrow(CacheConfigError)
     }
-    expect(() => new TTLCache({ maxMemory: '1mb', maxWeight: 5 })).toThrow(CacheConfigError)
   })
 })
 
-it('restore() and cache.load() both restore every entry of a dump from version 0.1', () => {
+it('restore() restores every entry of a dump from version 0.1', () => {
   const dumped: CacheDump = JSON.parse(
     '{"version":1,"at":1798226571998,"entries":[{"key":"plain","value":{"a":[1,null]},"ttl":60},{"key":"endless","value":"x"},{"key":"tagged","value":2,"ttl":63072000,"tags":["t","u"],"weight":2.5},{"key":"k","value":false,"ttl":300,"namespace":["outer","inner"]}]}',
   )
   vi.setSystemTime(dumped.at)
-  for (const load of [restore, (cache: TTLCache, from: CacheDump) => cache.load(from)]) {
-    const cache = new TTLCache({ clock: new ManualClock() })
-    expect([load(cache, dumped), cache.dump()]).toEqual([4, dumped])
-  }
-})
-
-it('inspect reports stale entries, in-flight loads, and cached errors', async () => {
   const cache = new TTLCache({ clock: new ManualClock() })
-  const down = new Error('down')
-  await cache.set('stale', 1, { tags: ['t'] })
-  await cache.expireByTag('t')
-  await cache.getOrSet('failed', () => Promise.reject(down), { negativeTtl: 5 }).catch(() => undefined)
-  void cache.getOrSet('loading', () => new Promise(() => undefined))
-  expect(await Promise.all(['stale', 'failed', 'loading'].map((key) => cache.inspect(key)))).toMatchObject([
-    { key: 'stale', state: 'stale', tier: 'memory', tags: ['t'], isLoading: false, failure: undefined },
-    { state: 'absent', tier: undefined, isLoading: false, failure: { error: down, ttl: 5 } },
-    { state: 'absent', isLoading: true },
-  ])
+  expect([restore(cache, dumped), dump(cache)]).toEqual([4, dumped])
 })
 
-it('advise: true samples reads before advice() is called, and flush waits for onEvicted', async () => {
+it('flush waits for onEvicted', async () => {
   const evicted: string[] = []
   const onEvicted = (key: string) => new Promise(setImmediate).then(() => evicted.push(key))
-  const cache = new TTLCache({ maxSize: 1, advise: true, evictionPolicy: EvictionPolicy.SIEVE, onEvicted })
+  const cache = new TTLCache({ maxSize: 1, onEvicted })
   await cache.setMany({ a: 1, b: 2 })
-  for (let read = 0; read < 100; read++) await cache.get('b')
   await cache.flush()
-  expect([evicted, cache.advice().requests > 0]).toEqual([['a'], true])
+  expect(evicted).toEqual(['a'])
 })
 
-it('warns about obsolete options and names their replacements', () => {
-  const emitWarning = vi.spyOn(process, 'emitWarning').mockReturnValue()
-  new TTLCache({ inspectable: true, keyTemplate, loading: { earlyRefresh: 1 } })
-  expect(emitWarning.mock.calls.map(([text]) => text)).toEqual([
-    expect.stringMatching(/^inspectable .* onEvicted/),
-    expect.stringMatching(/^earlyRefresh .* refreshAhead/),
-  ])
-})
-
-it('features omitted from the browser bundle throw an error that names the required import', async () => {
+it('policies omitted from the browser bundle throw an error that names the required import', async () => {
   const page = { setTimeout, clearTimeout, performance, console, AbortController }
   const mtaio = vm.runInNewContext(`${await scriptFor('other')}; mtaio`, page)
   const cache = new mtaio.TTLCache({ evictionPolicy: 'LRU', load: () => 1 })
-  expect(await cache.fetch('k')).toBe(1)
+  expect(await cache.getOrSet('k')).toBe(1)
   expect(() => new mtaio.TTLCache({ evictionPolicy: mtaio.EvictionPolicy.SIEVE })).toThrow('import { sieve, ')
   expect(() => new mtaio.TTLCache({ evictionPolicy: 'lfu' })).toThrow('EvictionPolicy.')
-  expect(() => new mtaio.TTLCache({ maxMemory: '1mb' })).toThrow('import { memoryLimit }')
-  expect(() => cache.dump()).toThrow('import { dump }')
-  expect(() => cache.sync.inspect('k')).toThrow('import { inspect }')
 })
