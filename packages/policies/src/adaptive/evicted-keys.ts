@@ -17,7 +17,7 @@ export const PER_ENTRY = 3
 /** The length of the eviction history in clock ticks. The clock advances with evictions, not with real time. */
 export const UNITS = 128
 const TIMES = 512
-const MAX_USES = 15
+export const MAX_USES = 15
 
 export class EvictedKeys {
   /** The number of times that the policy has halved all use counts. */
