@@ -76,7 +76,7 @@ describe('Advisor', () => {
       return lru(capacity)
     }
     const advisor = new Advisor({ capacity: 100, policy })
-    expect(advisor.advice()).toMatchObject({ requests: 0, summary: 'no requests yet' })
+    expect(advisor.advice()).toMatchObject({ requests: 0, summary: expect.stringContaining('still sampling') })
     expect(adviceAfter(advisor, 500, (at) => at % 50).rows[1]!.hitRatio).toBe(0.9)
     const complete = adviceAfter(advisor, 5500, (at) => at % 50)
     expect(complete).toMatchObject({ requests: 5000, rows: [{}, { hitRatio: 1 }, {}] })
@@ -87,6 +87,18 @@ describe('Advisor', () => {
     expect(made).toBe(9)
     for (let at = 0; at < 100_000; at++) advisor.read(at)
     expect(made).toBe(9)
+  })
+
+  it("doesn't vouch for its estimates while the simulated caches warm up", () => {
+    const advisor = new Advisor({ capacity: 100, policy: lru, policies: POLICIES })
+    const next = zipf(2000)
+    // The warm-up ends after 1,000 requests in total.
+    for (const requests of [50, 900, 50, 10]) {
+      const { rows, best, summary } = adviceAfter(advisor, requests, next)
+      expect(summary).toBe('still sampling: estimates need 1100 requests')
+      expect([best.policy, ...new Set(rows.map(({ error }) => error))]).toEqual(['lru', 1])
+    }
+    expect(adviceAfter(advisor, 90, next).summary).toMatch(/^hit ratio now/)
   })
 
   it('counts the first read of a previously written key as a hit', () => {

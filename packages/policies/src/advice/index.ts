@@ -28,6 +28,7 @@ export interface AdviceRow {
   readonly hitRatio: number
   /**
    * The margin of error. With 95% confidence, the true hit ratio for the same requests is within `hitRatio ± error`.
+   * It's 1 until there have been 11 requests per cache entry.
    */
   readonly error: number
 }
@@ -168,7 +169,10 @@ export class Advisor {
 
   private evaluate(): Advice {
     const { requests } = this
-    const rows = this.rows.map((row) => this.evaluateRow(row))
+    const { capacity } = this.options
+    // The simulated caches start empty, so at first they miss too often, and all sizes look alike.
+    const isEarly = this.phase === 'warming' || requests < capacity
+    const rows = this.rows.map((row) => ({ ...this.evaluateRow(row), ...(isEarly && { error: 1 }) }))
     const [half, now, double, ...others] = rows as [AdviceRow, AdviceRow, AdviceRow]
     const best = others.reduce(
       (best: AdviceRow, row: AdviceRow) =>
@@ -178,10 +182,9 @@ export class Advisor {
     const percent = ({ hitRatio, error }: AdviceRow) =>
       `${(100 * hitRatio).toFixed(1)} % (± ${(100 * error).toFixed(1)})`
     const other = best === now ? `no other policy is better` : `${best.policy} at this size ${percent(best)}`
-    const summary =
-      requests === 0
-        ? 'no requests yet'
-        : `hit ratio now ${percent(now)}; half the size ${percent(half)}; double the size ${percent(double)}; ${other}`
+    const summary = isEarly
+      ? `still sampling: estimates need ${(WARM_UP + 1) * capacity} requests`
+      : `hit ratio now ${percent(now)}; half the size ${percent(half)}; double the size ${percent(double)}; ${other}`
     return { requests, rows, best, summary }
   }
 
