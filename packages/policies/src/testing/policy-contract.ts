@@ -87,6 +87,17 @@ export function policyContract(factory: PolicyFactory): readonly PolicyCase[] {
       },
     },
     {
+      name: 'an entry other than the victim can be evicted, as when a transaction commits',
+      run() {
+        everyRun(fresh, (policy) => {
+          while (policy.slots.size > 0) {
+            policy.remove(policy.order().at(-1)!, true)
+            policy.check('after the eviction of the last entry in the order')
+          }
+        })
+      },
+    },
+    {
       name: 'a slot can be used again',
       run() {
         const used = fresh()
@@ -249,7 +260,7 @@ function everyRun(fresh: (capacity?: number) => CheckedPolicy, end: (policy: Che
 }
 
 function hashOf(slot: number): number {
-  return Math.imul(slot + 1, 0x9e3779b1) >>> 0
+  return Math.imul(slot + 1, 0x9e3779b1)
 }
 
 function same(one: readonly number[], other: readonly number[]): boolean {
