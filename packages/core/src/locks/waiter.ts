@@ -21,6 +21,11 @@ const BUSY_PAUSE = 50
  * the holder's own operations.
  */
 const MAX_FIRST_ATTEMPTS = 10
+/**
+ * A caller that doesn't poll needs a timer only for its timeout. This limits that timer's delay, in ms, because a
+ * custom clock may not accept `Infinity`.
+ */
+const MAX_SLEEP = 3_600_000
 
 interface Queue {
   /** The callers waiting for the lock, in arrival order. */
@@ -107,11 +112,12 @@ export class Waiter {
 
   /** Resolves when the next attempt is due, after `limit` ms at the latest, or when a signal aborts. */
   async pause(limit: number): Promise<void> {
-    const end = this.clock.now() + limit
+    const start = this.clock.now()
+    const end = start + limit
     while (!this.#isWoken && !this.isAborted) {
+      const mayPoll = this.#earliest === this
       // Jitter keeps waiters in different processes from polling at the same time.
-      const delay = Math.min(end - this.clock.now(), (this.#backoff * (1 + this.random())) / 2)
-      this.#backoff = Math.min(this.#backoff * 2, MAX_PAUSE)
+      const delay = Math.min(end - this.clock.now(), mayPoll ? (this.#backoff * (1 + this.random())) / 2 : MAX_SLEEP)
       const undos: (() => void)[] = []
       await new Promise<void>((resolve) => {
         this.#endPause = resolve
@@ -119,7 +125,10 @@ export class Waiter {
         for (const signal of this.signals) undos.push(onAbort(signal, resolve))
       })
       for (const undo of undos) undo()
-      if (this.#mayPoll() || this.clock.now() >= end) break
+      const now = this.clock.now()
+      // Count the time spent behind other callers, or each one would start polling quickly when it reaches the front.
+      this.#backoff = Math.min(Math.max(this.#backoff * 2, mayPoll ? 0 : now - start), MAX_PAUSE)
+      if (mayPoll || now >= end) break
     }
     this.#isWoken = false
   }
@@ -130,14 +139,17 @@ export class Waiter {
   }
 
   leave(): void {
+    const wasEarliest = this.#earliest === this
     this.#queue.waiters.delete(this)
     this.#queue.newcomers.delete(this)
     if (this.#queue.waiters.size === 0) this.#queues.delete(this.key)
+    // Let the next caller start polling. Unlike `wake`, this doesn't cause an immediate attempt.
+    else if (wasEarliest) this.#earliest.#endPause?.()
   }
 
   /** Only the earliest waiter polls, so a client with one caller has the same chance as a client with hundreds. */
-  #mayPoll(): boolean {
+  get #earliest(): Waiter {
     const [earliest] = this.#queue.waiters
-    return earliest === this
+    return earliest!
   }
 }
