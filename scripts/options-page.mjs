@@ -14,8 +14,6 @@ const PAGE = new URL('docs/options.md', root)
 const BUILT_IN_TYPES = ['AbortSignal', 'Date', 'URL']
 /** The types that their option's description explains. */
 const DESCRIBED_TYPES = ['EncryptionKey', 'NodeInput', 'Password', 'QuorumMode', 'TlsOptions']
-/** The types that options accept only so that older programs still compile. */
-const DEPRECATED_TYPES = ['DeprecatedNodes', 'NodeTlsOptions']
 /** TSDoc repeats each option's units for editor hovers, whereas the page explains them once. */
 const UNITS = /, in (?:seconds|bytes) or as a (?:duration )?string(?: such as `[^`]*`)?| Numbers are in seconds\./g
 const TABLE = /(<!-- options: (\S+) (\w+)(?: without ([\w ]+))? -->\n)[\s\S]*?(<!-- end -->)/g
@@ -53,7 +51,7 @@ function interfaceOf(file, name) {
  */
 function rowOf(member, interfaces) {
   const [comment] = ts.getJSDocCommentsAndTags(member).filter(ts.isJSDoc)
-  const types = shortType(resolved(member.type, interfaces)).filter((type) => !DEPRECATED_TYPES.includes(type))
+  const types = shortType(resolved(member.type, interfaces))
   const defaultValue = textOf(comment?.tags?.find((tag) => tag.tagName.text === 'defaultValue'))
   const description = [textOf(comment).replace(UNITS, '')]
   if (member.questionToken === undefined) description.push('**Required.**')

@@ -34,10 +34,9 @@ it.runIf(process.allowedNodeEnvironmentFlags.has('--disable-warning'))(
   },
 )
 
-it("a browser shows the code, unless an older package didn't pass one", () => {
+it("a browser shows the code", () => {
   const program = `
     import { emitWarning } from './packages/core/src/runtime/other.ts'
-    emitWarning('new', 'MTAIO_DEPRECATED')
-    emitWarning('old')`
-  expect(warningsOf(program, 'browser')).toBe('[MTAIO_DEPRECATED] new\nold\n')
+    emitWarning('text', 'MTAIO_DURATION_UNIT')`
+  expect(warningsOf(program, 'browser')).toBe('[MTAIO_DURATION_UNIT] text\n')
 })

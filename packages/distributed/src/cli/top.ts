@@ -23,12 +23,6 @@ import {
 const ALTERNATE_SCREEN = '\x1b[?1049h\x1b[?25l'
 const MAIN_SCREEN = '\x1b[?25h\x1b[?1049l'
 
-/**
- * Options that are accepted for backward compatibility but ignored, because these commands don't show hot keys or
- * compute key placement.
- */
-const IGNORED = { options: ['replication-factor'], flags: ['no-hot-keys'] } as const
-
 export const top: Command = {
   help: `mtaio top                     Show the application's hit rate and live statistics for Redis, Valkey, and mtaio
                               servers. Press q to quit
@@ -52,7 +46,7 @@ export const dashboard: Command = {
 }
 
 async function runTop(args: string[]): Promise<void> {
-  const parsed = parseOptions(args, [...CONNECTION_OPTIONS, 'interval'], ['once', 'json', ...IGNORED.flags])
+  const parsed = parseOptions(args, [...CONNECTION_OPTIONS, 'interval'], ['once', 'json'])
   const { once, json, interval } = parsed.values
   const observer = observe(connectionOf(parsed), interval)
   const isLive = !once && !json && process.stdout.isTTY
@@ -88,14 +82,9 @@ async function runTop(args: string[]): Promise<void> {
 }
 
 async function runDashboard(args: string[]): Promise<void> {
-  const options = [...CONNECTION_OPTIONS, 'interval', 'port', 'host', 'token', ...IGNORED.options] as const
-  const parsed = parseOptions(args, options, ['json', 'advise', ...IGNORED.flags])
+  const options = [...CONNECTION_OPTIONS, 'interval', 'port', 'host', 'token'] as const
+  const parsed = parseOptions(args, options, ['json'])
   const { values } = parsed
-  if (values.advise) {
-    throw new CacheConfigError(
-      '--advise is no longer supported: record requests with redis-cli monitor, and pass them to mtaio simulate',
-    )
-  }
   const observer = observe(connectionOf(parsed), values.interval)
   const server = await serveDashboard({
     host: values.host ?? '127.0.0.1',

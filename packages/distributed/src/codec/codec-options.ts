@@ -5,8 +5,6 @@ import { type Classes, ClassRegistry } from './classes.js'
 
 /** A custom codec that serializes values to bytes. Every client of the cache must use the same codec. */
 export interface Codec {
-  /** @deprecated Has no effect. */
-  readonly id?: number | undefined
   /** Serializes a value to bytes. It isn't called if the whole value is a number, so that `increment` can update it. */
   encode(value: unknown): Uint8Array
   /** Deserializes the output of `encode`. `bytes` is a copy, so you can keep or modify it. */
@@ -32,8 +30,6 @@ export interface TextCodec {
  * types because TypeScript couldn't then infer the parameter type of an inline `decode` function.
  */
 export interface CustomCodec {
-  /** @deprecated Has no effect. */
-  readonly id?: number | undefined
   /**
    * Serializes a value to bytes or text. It isn't called if the whole value is a number, so that `increment` can update
    * it.
@@ -80,6 +76,10 @@ export function checkCodecOptions({
 }: CodecOptions): CheckedCodecOptions {
   const isCodec = typeof codec === 'string' ? codec === 'msgpack' || codec === 'json' : isCustomCodec(codec)
   valid(isCodec, 'codec', "'msgpack', 'json' or an object with encode and decode", codec)
+  // Records don't say which custom codec wrote them, so a number can't keep two codecs apart.
+  if (typeof Object(codec).id === 'number') {
+    throw new CacheConfigError("codec has no option 'id': remove it, and use one codec per `namespace`")
+  }
   valid(typeof compression === 'boolean', 'compression', 'true or false', compression)
   const registry = new ClassRegistry(classes)
   if (registry.size > 0 && codec !== 'msgpack') {

@@ -16,6 +16,7 @@
  */
 import { createCipheriv, createDecipheriv, createHash, createHmac, randomBytes, timingSafeEqual } from 'node:crypto'
 import types from 'node:util/types'
+import { isRecord } from '@mtaio/core/engine'
 import { CacheConfigError, CacheSerializationError } from '@mtaio/exceptions'
 import type { StoredEntry } from '../store/cache-store.js'
 
@@ -54,6 +55,9 @@ export class Encryption {
    * @throws CacheConfigError for an invalid key. The message never contains the key.
    */
   constructor(keys: EncryptionKey | readonly EncryptionKey[] | undefined) {
+    if (isRecord(keys)) {
+      throw new CacheConfigError('encryption must be a key or an array of keys, not an object: write [newKey, oldKey]')
+    }
     for (const secret of keys === undefined ? [] : [keys].flat().flatMap(secretsIn)) {
       if (!types.isUint8Array(secret) || secret.length !== 32) {
         throw new CacheConfigError(

@@ -1,13 +1,10 @@
 /** The options of `createCache`, and which of them each backend receives. */
 import type { Bytes, TTLCacheOptions } from '@mtaio/core'
-import type { SharedAndDeprecatedOptions } from '../redis/cache/compat/options.js'
 import type { DistributedCacheOptions } from '../redis/cache/options.js'
-import { SHARED_OPTIONS, type SharedCacheOptions } from '../shared-cache/options.js'
+import { SHARED_OPTIONS } from '../shared-cache/options.js'
 
 /** Options for `createCache`, all optional. It also accepts every `DistributedCache` option except `nodes`. */
-export interface CreateCacheOptions<T = any>
-  extends SharedCacheOptions<T>,
-    Omit<DistributedCacheOptions<T>, 'nodes' | keyof SharedAndDeprecatedOptions<T>> {
+export interface CreateCacheOptions<T = any> extends Omit<DistributedCacheOptions<T>, 'nodes'> {
   /**
    * The approximate size limit for a SQLite file or an in-memory cache, in bytes or as a string such as `'64mb'`. For
    * Redis, configure the server's `maxmemory` instead.

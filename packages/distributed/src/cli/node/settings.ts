@@ -9,7 +9,7 @@ import { POLICIES } from '@mtaio/policies'
 import type { CacheNodeOptions } from '../../embedded/index.js'
 import { readOptionFile } from '../option-file.js'
 import { parsePolicy } from '../policy-names.js'
-import { numberOf, warn } from '../terminal.js'
+import { numberOf } from '../terminal.js'
 import { readTlsFiles } from '../tls-files.js'
 import { parseByteSize } from '../units.js'
 import { mistakeInJson } from './json-mistake.js'
@@ -27,40 +27,23 @@ const SETTINGS = {
   'tls-client-ca': 'tls.clientCa',
   'tls-passphrase': 'tls.passphrase',
   drain: 'drain',
-  // This option is accepted but ignored, because the server doesn't log.
-  'log-level': 'logLevel',
 } as const
 
-const USE_REDIS = 'run Valkey or Redis, which has'
-const USE_TOP = 'check a node with mtaio top --once, and get its statistics with --json'
-const USE_DASHBOARD = 'run mtaio dashboard --url HOST:PORT alongside the server'
-const USE_SNAPSHOTS = `a node starts empty; for entries that survive a restart, ${USE_REDIS} snapshots`
-
-/** Maps each removed option to its config file property and the alternative to suggest. */
-const REMOVED = {
-  workers: ['workers', 'a node is one process; run several with mtaio cluster, or run Valkey or Redis'],
-  'max-clients': [
-    'maxClients',
-    `the server accepts up to 10,000 clients; for a different limit, ${USE_REDIS} maxclients`,
-  ],
-  'idle-timeout': ['idleTimeout', `the server keeps idle connections open; to close them, ${USE_REDIS} timeout`],
-  'http-port': ['http', USE_TOP],
-  'http-host': ['http', USE_TOP],
-  'http-token': ['http', USE_TOP],
-  'dashboard-token': [undefined, USE_DASHBOARD],
-  snapshot: ['snapshot', USE_SNAPSHOTS],
-  'snapshot-every': ['snapshot', USE_SNAPSHOTS],
-  'on-damaged': ['snapshot', USE_SNAPSHOTS],
-} as const
+/**
+ * Settings that the server lacks, and that a deployment may count on. The environment is shared with other programs, so
+ * only these variables are rejected, instead of every unknown one.
+ */
+const UNSUPPORTED =
+  /^MTAIO_(WORKERS|MAX_CLIENTS|IDLE_TIMEOUT|HTTP_(PORT|HOST|TOKEN)|SNAPSHOT(_EVERY)?|ON_DAMAGED|LOG_LEVEL)$/
 
 type Setting = keyof typeof SETTINGS
-type Option = Setting | keyof typeof REMOVED | 'config'
+type Option = Setting | 'config'
 
 /** The names of the server options, to pass to `parseOptions`. */
-export const NODE_OPTIONS = [...Object.keys(SETTINGS), ...Object.keys(REMOVED), 'config'] as Option[]
-export const NODE_FLAGS = ['json', 'dashboard'] as const
+export const NODE_OPTIONS = [...Object.keys(SETTINGS), 'config'] as Option[]
+export const NODE_FLAGS = ['json'] as const
 
-export type NodeArguments = { readonly [option in Option]?: string } & { readonly dashboard?: boolean }
+export type NodeArguments = { readonly [option in Option]?: string }
 
 export interface NodeSettings {
   readonly node: CacheNodeOptions
@@ -68,9 +51,9 @@ export interface NodeSettings {
   readonly drain: number
 }
 
-/** @throws CacheConfigError if a setting is invalid or no longer supported. */
+/** @throws CacheConfigError if a setting is invalid or unknown. */
 export function settingsOf(values: NodeArguments, env = process.env): NodeSettings {
-  refuseRemoved(values, env)
+  checkEnvironment(env)
   const path = values.config ?? fromEnvironment('config', env)
   const file = path === undefined ? new Map<string, string>() : readConfig(path)
   const given = (name: Setting): string | undefined =>
@@ -99,17 +82,11 @@ function fromEnvironment(option: string, env: NodeJS.ProcessEnv): string | undef
   return option === 'port' && value?.includes('://') ? undefined : value
 }
 
-function refuseRemoved(values: NodeArguments, env: NodeJS.ProcessEnv): void {
-  if (values.dashboard) throw new CacheConfigError(`--dashboard is no longer supported: ${USE_DASHBOARD}`)
-  for (const [option, [, wayOut]] of Object.entries(REMOVED)) {
-    const isUsed = (value: string | undefined): boolean =>
-      value !== undefined && !(option === 'workers' && value === '0')
-    if (isUsed(values[option as Option])) throw new CacheConfigError(`--${option} is no longer supported: ${wayOut}`)
-    // For backward compatibility, environment variables for removed options only cause a warning. MTAIO_DASHBOARD_TOKEN
-    // is exempt because `mtaio dashboard` still uses it.
-    if (option !== 'dashboard-token' && isUsed(fromEnvironment(option, env))) {
-      warn(`${variableOf(option)} is ignored: ${wayOut}`)
-    }
+function checkEnvironment(env: NodeJS.ProcessEnv): void {
+  for (const [name, value] of Object.entries(env)) {
+    // Kubernetes sets MTAIO_HTTP_PORT=tcp://… for a service named mtaio-http.
+    if (!UNSUPPORTED.test(name) || !value || value.startsWith('tcp://')) continue
+    throw new CacheConfigError(`the server has no option ${name}: unset this environment variable`)
   }
 }
 
@@ -117,13 +94,9 @@ function refuseRemoved(values: NodeArguments, env: NodeJS.ProcessEnv): void {
 function readConfig(path: string): Map<string, string> {
   const { tls = {}, ...rest } = parseConfig(path)
   const ofTls = Object.entries(Object(tls)).map(([name, value]): [string, unknown] => [`tls.${name}`, value])
-  const settings = [...Object.entries(rest), ...ofTls].filter(([name, value]) => name !== 'workers' || value !== 0)
+  const settings = [...Object.entries(rest), ...ofTls]
   const places: readonly string[] = Object.values(SETTINGS)
   for (const [name, value] of settings) {
-    const [, wayOut] = Object.values(REMOVED).find(([place]) => place === name) ?? []
-    if (wayOut !== undefined) throw new CacheConfigError(`'${name}' in ${path} is no longer supported: ${wayOut}`)
-    if (name === 'users')
-      throw new CacheConfigError(`'users' in ${path} is no longer supported: set 'password', or ${USE_REDIS} ACLs`)
     checkKnownOptions({ [name]: value }, places, path)
     if (typeof value !== 'string' && typeof value !== 'number') {
       throw new CacheConfigError(`'${name}' in ${path} must be a string or a number`)
