@@ -100,7 +100,7 @@ it("cache.with refuses unknown options, and DistributedCache refuses a server's 
   expect(() => cache.with({ negativeTtl: 1 } as object)).toThrow(refusalOf('negativeTtl'))
   expect(() => cache.with({ consistency: 'linearizable' as never })).toThrow(CacheConfigError)
   for (const nodes of [{ host: '127.0.0.1', port: node.port, weight: 2 }, `redis://${node.address}?weight=2`]) {
-    expect(() => new DistributedCache({ nodes })).toThrow(/weight/)
+    expect(() => new DistributedCache({ nodes })).toThrow(/no option 'weight'|an unknown option/)
   }
 })
 

@@ -34,7 +34,7 @@ it.runIf(process.allowedNodeEnvironmentFlags.has('--disable-warning'))(
   },
 )
 
-it("a browser shows the code", () => {
+it('a browser shows the code', () => {
   const program = `
     import { emitWarning } from './packages/core/src/runtime/other.ts'
     emitWarning('text', 'MTAIO_DURATION_UNIT')`
