@@ -131,25 +131,6 @@ it("a delayed write doesn't resurrect a deleted value after concurrent loads rep
     expect([...found.values()]).not.toContain('overdue')
   }))
 
-it.each([
-  ['knows the format', true],
-  ['has never reached a server', false],
-])('in record format 1, a failed set by a client that %s removes a value written right after clear()', (_, isStarted) =>
-  inVirtualTime({ servers: 3 }, async (testbed) => {
-    for (const id of NODES) testbed.node(id).execute(['SET', 'mtaio#//format', 'mixed 1'])
-    const [one, other] = ['one', 'other'].map((name) => testbed.client(name).cache)
-    if (isStarted) await other!.get('b')
-    await one!.clear()
-    await one!.set('a', 'old')
-    await testbed.sleep(100)
-    for (const id of NODES) testbed.node(id).goDown()
-    await expect(other!.set('a', 'new')).rejects.toThrow()
-    for (const id of NODES) testbed.node(id).comeBack()
-    await testbed.sleep(30_000)
-    expect(await one!.get('a')).toBeUndefined()
-  }),
-)
-
 it('keys() rejects if the reachable servers may be missing entries', () =>
   inVirtualTime({ servers: 3 }, async (testbed) => {
     const settings: Settings = { ...STRICT, replicationFactor: 3, readQuorum: 2 }

@@ -218,21 +218,13 @@ describe('the architecture rules', () => {
       { 'packages/distributed/src/shared-cache/a.ts': 'store.set.layout.isSlotted' },
       /only the slot strategy asks layout\.isSlotted/,
     ],
-    ...['set.formats.state', 'const { generation } = set.formats', 'format.hasFormat1'].map(
-      (code): (typeof cases)[number] => [
-        `a store with ${code}`,
-        rules.oldFormats,
-        { 'packages/distributed/src/redis/store/a.ts': code },
-        /only format negotiation asks/,
-      ],
-    ),
     [
       'a store that imports an old format',
       rules.oldFormats,
       {
-        'packages/distributed/src/redis/store/a.ts': `import 'packages/distributed/src/redis/legacy/format-1-timestamps.ts'`,
+        'packages/distributed/src/redis/store/a.ts': `import 'packages/distributed/src/redis/migrate/format-1-timestamps.ts'`,
       },
-      /stay behind RecordFormat/,
+      /only migrate reads old formats/,
     ],
     [
       'per-server code that imports the RESP transport directly',

@@ -39,8 +39,6 @@ const DISTRIBUTED_LAYERS = [
   'redis/cache',
   'redis/store',
   'redis/migrate',
-  'redis/negotiation',
-  'redis/legacy',
   'redis/slot-strategies',
   'redis/replicas',
   'redis/per-server',
@@ -84,10 +82,6 @@ const KNOW_TOPOLOGIES = ['redis/transport', 'cli']
  */
 const CHOOSES_STRATEGY = `${DISTRIBUTED}redis/slot-strategies/choose-strategy.ts`
 const KNOWS_SLOTS = `${DISTRIBUTED}redis/slot-strategies/slots.ts`
-/** The folders that know that there's more than one record format. */
-const KNOW_OLD_FORMATS = ['redis/migrate', 'redis/negotiation', 'redis/legacy']
-/** The members of `FormatSource`. None of them tells which formats a cache holds. */
-const FORMAT_SOURCE = /\.(current|check|whenChecked|refresh|refreshNow|hasChangedSince|beforeJudging)$/
 /** The only runtime-specific file in core. It's imported as `#runtime`, through the conditions in package.json. */
 const NODE_ONLY = 'packages/core/src/runtime/node.ts'
 const CLOCK = 'packages/core/src/async/clock.ts'
@@ -200,33 +194,18 @@ export const topology: Rule = (graph) => {
     const isForbidden = (name: string): boolean =>
       (name.endsWith('.isSlotted') && path !== CHOOSES_STRATEGY) ||
       (name.endsWith('.slotOf') && path !== KNOWS_SLOTS) ||
-      (name === 'layout.kind' && !path.endsWith('/redis/legacy/old-layout.ts'))
+      name === 'layout.kind'
     return [...members].filter(isForbidden).map((name) => `${path}: only the slot strategy asks ${name}`)
   })
   return [...imports, ...questions]
 }
 
-/**
- * Old formats stay behind `RecordFormat`. The Redis store constructs their `FormatSource`, and only uses it through
- * that interface.
- */
-export const oldFormats: Rule = (graph) => {
-  const isOutside = (path: string): boolean =>
-    path.startsWith(`${DISTRIBUTED}redis/`) && !KNOW_OLD_FORMATS.includes(roomOf(path))
-  const imports = each(graph, ({ path }, imported) => {
-    if (!isOutside(path) || !KNOW_OLD_FORMATS.includes(roomOf(imported))) return undefined
-    const isChoice = path.endsWith('/redis/store/redis-store.ts') && imported.endsWith('/key-space-format.ts')
-    return isChoice ? undefined : 'old formats stay behind RecordFormat'
+/** Only `migrate` reads the old record formats, so the cache must not load it. */
+export const oldFormats: Rule = (graph) =>
+  each(graph, ({ path }, imported) => {
+    const isInCache = path.startsWith(`${DISTRIBUTED}redis/`) && roomOf(path) !== 'redis/migrate'
+    return isInCache && roomOf(imported) === 'redis/migrate' ? 'only migrate reads old formats' : undefined
   })
-  const isQuestion = (name: string): boolean =>
-    /\.(hasFormat\d|isMixed)$/.test(name) || (name.startsWith('formats.') && !FORMAT_SOURCE.test(name))
-  const questions = [...graph.values()].flatMap(({ path, members }) =>
-    isOutside(path)
-      ? [...members].filter(isQuestion).map((name) => `${path}: only format negotiation asks ${name}`)
-      : [],
-  )
-  return [...imports, ...questions]
-}
 
 /** Pure modules read no clock, draw no random numbers and set no timers. */
 export const purity: Rule = (graph) =>

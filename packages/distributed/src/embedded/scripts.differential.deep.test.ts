@@ -19,7 +19,6 @@ import {
   rulesOf,
   storeOperation,
 } from '../../test-support/records.js'
-import { CHANGED_RELEASES, TODAY } from '../../test-support/script-releases.js'
 import { DELETION, decodeRecord, encodeRecord, GAP, NUMBER_CODEC, OWNER_AT } from '../redis/format/envelope.js'
 import { backupMarkerKey, KeySpace } from '../redis/format/keys.js'
 import { encodeMarker, MAX_EXPIRATIONS } from '../redis/format/marker.js'
@@ -33,6 +32,7 @@ import {
   type ScriptOperation,
   ScriptStatus,
 } from '../redis/format/script-arguments.js'
+import { APPLY, INCREMENT } from '../redis/format/scripts.js'
 import { instantOf, makeVersion, NO_VERSION, timeOf } from '../redis/format/version.js'
 import type { Command, Reply } from '../redis/transport/reply.js'
 import { CacheNode } from './cache-node.js'
@@ -50,7 +50,7 @@ const GROUPS: Record<string, MarkerGroup> = {
   tagged: { spaces: [ROOT], tags: ['tag 1'], watched: ['tag 2'] },
 }
 /** The scripts must not leave any other keys behind, such as signals. */
-const KEYS = [...Object.keys(GROUPS), ...MARKERS, 'log', 'watched']
+const KEYS = [...Object.keys(GROUPS), ...MARKERS, 'log']
 
 // Use few distinct values, so that collisions occur.
 const key = fc.constantFrom(...Object.keys(GROUPS))
@@ -123,7 +123,6 @@ const settings = fc.record({
   now: fc.constantFrom(NOW, NOW, NOW + 1.25, NOW + HOUR),
   stamp: fc.constantFrom(1, 2, 0xffff_ffff),
   run: fc.constantFrom(0, 1, 2),
-  watchedKey: fc.constantFrom(undefined, 'watched'),
 })
 const fence = fc.option(
   fc
@@ -263,7 +262,7 @@ const rivalSweeps = group.chain((markers) => {
   return fc.array(sweep, { minLength: 4, maxLength: 10 }).map((sweeps) => oneByOne([immortal, ...sweeps]))
 })
 
-/** A sweep after a `clear`, for a marker that has a TTL. No client sends this to an earlier release's script. */
+/** A sweep after a `clear`, for a marker that has a TTL. */
 const sweepsOfAnyTtl = fc.tuple(group, fc.boolean()).map(([markers, isWritten]): Command[] => {
   const claim = markerOperation(Opcode.claim, 'unused', at(0), markers, 3 * HOUR)
   const begin = { ...markerOperation(Opcode.beginSweep, 'unused', at(1), markers), flags: Flag.ANY_TTL }
@@ -281,7 +280,7 @@ const rivalRecords = fc
     }),
   )
 
-/** Increments that also set their counter's TTL. No client sends this to an earlier release's script. */
+/** Increments that also set their counter's TTL. */
 const touchingIncrements = some(
   fc.oneof(
     store.map((operation) => applyCommand([operation])),
@@ -302,7 +301,7 @@ const longLists = fc.tuple(group, fc.integer({ min: -1, max: 3 })).map(([markers
   return [...oneByOne(expirations), () => [['SET', 'log', log]], ...oneByOne([prefix])]
 })
 
-/** Expirations at irregular times, after a list of any length that a released script may have left. */
+/** Expirations at irregular times, after a stored list of any length. */
 const mergedExpirations = fc
   .tuple(fc.nat(MAX_EXPIRATIONS), fc.array(fc.oneof(fc.nat(50), fc.nat(100_000)), { minLength: 1, maxLength: 12 }))
   .map(([length, pauses]): Commands[] => {
@@ -363,6 +362,7 @@ describe.runIf(requireRedis())("CacheNode's TypeScript versions of the Lua scrip
     await node.start()
     server = await startRedisServer()
     clients = await Promise.all([node, server].map(({ port }) => RespClient.open(port)))
+    await clients[1]!.pipeline([APPLY, INCREMENT].map(({ text }) => ['SCRIPT', 'LOAD', text]))
   })
   afterAll(async () => {
     await Promise.all([...clients.map((client) => client.close()), node.stop(), server.stop()])
@@ -383,19 +383,14 @@ describe.runIf(requireRedis())("CacheNode's TypeScript versions of the Lua scrip
     expect(ours.ttls.map((left, i) => (isAlike(left, theirs.ttls[i]!) ? theirs.ttls[i] : left))).toEqual(theirs.ttls)
   }
 
-  // Older clients send their script digests to the current server, which must behave like that release's Lua.
-  const eachRelease = it.each([TODAY, ...CHANGED_RELEASES])
-  eachRelease('produce the same replies, keys, and TTLs as the Lua from $name for random calls', async (release) => {
-    await clients[1]!.pipeline(release.loadScripts)
+  it('produce the same replies, keys, and TTLs as the Lua for random calls', async () => {
     const answers = new Set<unknown>()
-    const ofToday = fc.oneof(
+    const scriptCalls = fc.oneof(
       { weight: 30, arbitrary: commandLists },
       { weight: 1, arbitrary: sweepsOfAnyTtl },
       { weight: 4, arbitrary: touchingIncrements },
     )
-    const scriptCalls = release === TODAY ? ofToday : commandLists
-    const property = fc.asyncProperty(scriptCalls, async (drawn) => {
-      const commands = drawn.map(release.withItsDigest)
+    const property = fc.asyncProperty(scriptCalls, async (commands) => {
       const [ours, theirs] = await Promise.all([run(clients[0]!, commands), run(clients[1]!, commands)])
       expectSame(ours, theirs)
       for (const reply of theirs.replies) if (Array.isArray(reply)) for (const answer of reply) answers.add(answer)
@@ -406,9 +401,7 @@ describe.runIf(requireRedis())("CacheNode's TypeScript versions of the Lua scrip
     expect(missing).toEqual([['full', ScriptStatus.full]])
   })
 
-  // Released scripts leave the temporary keys of rejected records to expire, so only the current one is compared.
   it('end like the Lua for large records that are stored, rejected, or repeated, and leave no copy', async () => {
-    await clients[1]!.pipeline(TODAY.loadScripts)
     const isRefusal = (reply?: Reply) => /moves no records/.test(JSON.stringify(plain(reply ?? null)))
     const histories = some(fc.oneof(largeRecords, rivalOfLargeRecords), 6)
     const property = fc.asyncProperty(histories, async (history) => {
@@ -430,7 +423,7 @@ describe.runIf(requireRedis())("CacheNode's TypeScript versions of the Lua scrip
       const [, digest, count, ...rest] = applyCommand([operation]) as [string, string, string, ...Command]
       const [keys, encodedOperations] = [rest.slice(0, -2), rest.at(-2) as Uint8Array]
       const malformed: Command[] = [
-        ['EVALSHA', digest, count, ...keys, encodedOperations.subarray(0, random % 43), operation.envelope],
+        ['EVALSHA', digest, count, ...keys, encodedOperations.subarray(0, random % 42), operation.envelope],
         ['EVALSHA', digest, String(keys.length - 1), ...keys.slice(1), encodedOperations, operation.envelope],
         ['EVALSHA', digest, count, ...keys, encodedOperations],
       ]

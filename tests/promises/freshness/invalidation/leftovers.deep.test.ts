@@ -8,7 +8,6 @@ import { infoOf, keysOn } from '#kit/clients/server-keys.js'
 import { FaultProxy } from '#kit/faults/fault-proxy.js'
 import { closeAfterTest, requireRedis, startRedisServer } from '#kit/servers/redis-server.js'
 import { command, startOneShardCluster } from '#kit/servers/redis-topologies.js'
-import { presenceKeyOf } from '../../../../packages/distributed/src/redis/legacy/format-1-timestamps.js'
 import { MAX_MISSED_WRITES } from '../../../../packages/distributed/src/redis/per-server/health/retry-queue.js'
 import type { RedisStore } from '../../../../packages/distributed/src/redis/store/redis-store.js'
 
@@ -110,19 +109,6 @@ describe.runIf(requireRedis())('a delete or invalidation in the retry queue', ()
     await command(masters[0], 'CLUSTER', 'ADDSLOTS', Number(await command(masters[0], 'CLUSTER', 'KEYSLOT', 'lost')))
     expect(await eventually(() => a.get('{lost}key'))).toBeUndefined()
     expect(await eventually(() => b.get('kept'))).toBe('old')
-  })
-
-  it('still takes effect if the queue overflows while legacy clients share the server', async () => {
-    const { server, proxy, cut, restore } = await startBehindProxy()
-    await command(server, 'SET', presenceKeyOf('mtaio'), 'old client')
-    const [a, b] = [await openImpatient([proxy]), openCache([server], PATIENT)]
-    await b.set('{lost}key', 'old')
-    expect(await command(server, 'GETRANGE', 'mtaio:{lost}key', 0, 0)).toEqual(Uint8Array.of(1))
-    cut()
-    await expect(a.delete('{lost}key')).rejects.toThrow()
-    overflow(a)
-    restore()
-    expect(await eventually(() => a.get('{lost}key'))).toBeUndefined()
   })
 })
 

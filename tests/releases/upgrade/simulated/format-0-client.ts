@@ -5,11 +5,10 @@ import type { Encoded } from '../../../../packages/distributed/src/codec/value-c
 import { makeVersion, type Version } from '../../../../packages/distributed/src/redis/format/version.js'
 import {
   CHECKSUM_BYTES,
-  encodeEnvelope,
-  tombstoneOf,
   type WireRecord,
-} from '../../../../packages/distributed/src/redis/legacy/format-1-envelope.js'
-import { bucketOf } from '../../../../packages/distributed/src/redis/legacy/format-1-timestamps.js'
+} from '../../../../packages/distributed/src/redis/migrate/format-1-envelope.js'
+import { bucketOf } from '../../../../packages/distributed/src/redis/migrate/format-1-timestamps.js'
+import { encodeEnvelope, tombstoneOf } from '../../../../packages/distributed/test-support/format-1.js'
 import { HOUR, MINUTE, storeOn, timeOn } from './servers.js'
 
 const WRITER = 1
@@ -97,7 +96,7 @@ function encodeNumber(value: number): Encoded {
   return { codec: FLOAT64_CODEC, compressed: false, payload }
 }
 
-/** `legacy/format-0-records.ts` describes the layout. */
+/** `migrate/format-0-records.ts` describes the layout. */
 function encrypt(record: WireRecord, key: string, secret: Uint8Array): WireRecord {
   const [secretId, salt, nonce] = [Buffer.from('\x02id'), Buffer.alloc(16, 1), Buffer.alloc(12, 2)]
   const header = encodeEnvelope({ ...record, encrypted: true, payload: Buffer.of() }, key).subarray(0, -CHECKSUM_BYTES)

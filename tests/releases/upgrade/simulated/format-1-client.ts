@@ -15,22 +15,19 @@ import {
 } from '../../../../packages/distributed/src/redis/format/version.js'
 import {
   decodeEnvelope,
-  encodeEnvelope,
-  tombstoneOf,
   type WireRecord,
-} from '../../../../packages/distributed/src/redis/legacy/format-1-envelope.js'
+} from '../../../../packages/distributed/src/redis/migrate/format-1-envelope.js'
 import {
   AHEAD,
   bucketKeyOf,
   clearedKeysOf,
   decodeTimestamp,
-  encodeTimestamp,
-  loadsKeyOf,
-  PRESENCE_TTL,
-} from '../../../../packages/distributed/src/redis/legacy/format-1-timestamps.js'
+} from '../../../../packages/distributed/src/redis/migrate/format-1-timestamps.js'
+import { encodeEnvelope, encodeTimestamp, tombstoneOf } from '../../../../packages/distributed/test-support/format-1.js'
 import { GUARD, HOUR, MINUTE, PRESENCE, storeOn, timeOn } from './servers.js'
 
 const WRITER = 2
+const PRESENCE_TTL = 150_000
 const codec = new ValueCodec()
 
 export class Format1Client {
@@ -95,7 +92,7 @@ export class Format1Client {
   }
 
   deleteByPrefix(prefix: string): void {
-    this.#invalidate(loadsKeyOf(this.space))
+    this.#invalidate(`${this.space.path}//loads`)
     const keys = this.nodes[0].engine.keys().filter((key) => key.startsWith(this.space.keyOf(prefix)))
     for (const key of keys) this.delete(this.space.nameOf(key)!)
   }

@@ -1,20 +1,15 @@
 /** Direct access to the keys in which simulated servers hold a cache's format. */
-import { type Fault, interceptCommands, rejectCommands } from '#kit/simulated/commands.js'
+import { type Fault, interceptCommands } from '#kit/simulated/commands.js'
 import type { SimulatedNode } from '#kit/simulated/virtual-time.js'
-import { INCREMENT_FORMAT_1, SET_IF_NEWER } from '../../../../packages/distributed/src/redis/legacy/format-1-scripts.js'
-import type { Command } from '../../../../packages/distributed/src/redis/transport/reply.js'
 
 export const MINUTE = 60_000
 export const HOUR = 60 * MINUTE
-export const DAY = 24 * HOUR
 
-/** `negotiation/stored-state.ts` describes these keys. */
+/** `replicas/format-check.ts` describes these keys. */
 export const STATE = 'mtaio#//format'
 export const GUARD = 'mtaio//latest'
-export const LAST_INVALIDATION = 'mtaio#//invalidated'
 export const PRESENCE = 'mtaio//nodes'
 
-export const STATE_READS = /^M?GET .*#\/\/format/
 export const LOADING = 'LOADING Redis is loading the dataset in memory'
 export const NOPERM = 'NOPERM this user has no permissions to run this command'
 
@@ -49,13 +44,6 @@ export function formatOn(node: SimulatedNode, name: string): number | undefined 
 /** Returns the keys of all records, timestamps, and registers in format 0 or 1. */
 export function oldKeysOn({ engine }: SimulatedNode): string[] {
   return engine.keys().filter((key) => !key.includes('#') && engine.peek(key)![0] === 1)
-}
-
-/** Makes a server reject the scripts that an embedded server of release 0.2 doesn't have. */
-export function runOldRelease(node: SimulatedNode): Fault {
-  const known: unknown[] = [SET_IF_NEWER.sha1, INCREMENT_FORMAT_1.sha1]
-  const isUnknown = ([name, script]: Command) => String(name).startsWith('EVAL') && !known.includes(script)
-  return rejectCommands(node, isUnknown, 'ERR this node runs no Lua')
 }
 
 /** Makes every scan take `pages` pages, as if other applications' keys filled all but the last. */

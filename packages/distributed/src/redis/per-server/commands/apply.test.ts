@@ -13,7 +13,7 @@ it.each([
   const { replicas } = nodes
   const entry = entryWith({ payload: new Uint8Array(LARGE_RECORD) })
   const writes = ['c:1', 'c:2'].map((key) => storeOperation(key, entry, at(1), NO_MARKERS))
-  const rules = replicas.slotStrategy.scriptRules(undefined)
+  const rules = replicas.slotStrategy.scriptRules()
   const applied = applyMovingLarge(replicas.all[0]!, writes, replicas.call(), rules)
   for (const listenersCheck of await nodes.take('GET')) listenersCheck.onReply(null)
   const error = new CacheConnectionError('cannot save', { code: 'MISCONF' })

@@ -1,10 +1,11 @@
 import { CacheSerializationError } from '@mtaio/exceptions'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
+import { encodeEnvelope, tombstoneOf } from '../../../test-support/format-1.js'
 import { crc32 } from '../../codec/crc32.js'
 import { checksumSeed, hasVersion, VERSION_AT } from '../format/envelope.js'
 import { compareVersions, copyVersion, makeVersion } from '../format/version.js'
-import { decodeEnvelope, encodeEnvelope, tombstoneOf, type WireRecord } from './format-1-envelope.js'
+import { decodeEnvelope, type WireRecord } from './format-1-envelope.js'
 
 const versionOf = (bytes: Uint8Array) => (hasVersion(bytes) ? copyVersion(bytes, VERSION_AT) : undefined)
 
@@ -192,11 +193,6 @@ describe('a format 1 record envelope', () => {
     ['fewer tags than it says', [...header(8), 2, 0, 1, 65]],
   ])('is rejected if it has %s, even with a valid checksum', (_what, body) => {
     refusal(sealed(...body))
-  })
-
-  it("can't be encoded with more than 255 tags or a tag longer than 65,535 bytes", () => {
-    expect(() => encodeEnvelope({ ...plain, tags: Array<string>(256).fill('a') }, 'k')).toThrow('256 tags')
-    expect(() => encodeEnvelope({ ...plain, tags: ['é'.repeat(32768)] }, 'k')).toThrow('65536 bytes')
   })
 
   it('holds 255 tags of 65535 bytes', () => {
