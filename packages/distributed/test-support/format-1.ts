@@ -4,7 +4,7 @@ import { checksumSeed } from '../src/redis/format/envelope.js'
 import type { Version } from '../src/redis/format/version.js'
 import type { WireRecord } from '../src/redis/migrate/format-1-envelope.js'
 
-export function tombstoneOf(version: Version, expiresAt: number, payload: Uint8Array = Buffer.of()): WireRecord {
+export function tombstoneOf(version: Version, expiresAt: number, payload: Uint8Array = new Uint8Array(0)): WireRecord {
   const plain = { compressed: false, encrypted: false, codec: 0, grace: 0, tags: [] }
   return { version, tombstone: true, expiresAt, payload, ...plain }
 }
