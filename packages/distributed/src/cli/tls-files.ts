@@ -22,7 +22,7 @@ interface PemFile {
 export function readTlsFiles(paths: TlsFiles, side: 'client' | 'server', passphrase?: string): TlsFiles {
   const read = (option: string, path: string | undefined): PemFile | undefined => {
     if (path === undefined) return undefined
-    const text = readOptionFile(path, option)
+    const text = new TextDecoder().decode(readOptionFile(path, option))
     return side === 'client' && text === '' ? undefined : { option, path, text }
   }
   const key = read('--tls-key', paths.key)
@@ -61,5 +61,5 @@ function parseCertificate({ option, path, text }: PemFile): X509Certificate {
 
 function describeInvalid(text: string, expected: string): string {
   const problem = text.trim() === '' ? 'is empty' : 'is invalid'
-  return `${problem}: it must contain a complete ${expected} in PEM format (-----BEGIN ${expected.toUpperCase()}-----)`
+  return `${problem}: it must contain a complete ${expected} in PEM format (-----BEGIN ${expected.toUpperCase()}-----), saved as UTF-8 rather than UTF-16`
 }

@@ -12,7 +12,6 @@ import { parsePolicy } from '../policy-names.js'
 import { numberOf } from '../terminal.js'
 import { readTlsFiles } from '../tls-files.js'
 import { parseByteSize } from '../units.js'
-import { mistakeInJson } from './json-mistake.js'
 
 /** Maps each CLI option to its property path in the `--config` file. */
 const SETTINGS = {
@@ -106,12 +105,24 @@ function readConfig(path: string): Map<string, string> {
 }
 
 function parseConfig(path: string): Record<string, unknown> {
-  const text = readOptionFile(path, '--config')
-  const mistake = text.trim() === '' ? 'it is empty' : mistakeInJson(text)
-  if (mistake !== undefined) throw new CacheConfigError(`${path} is not valid JSON: ${mistake}`)
-  const parsed: unknown = JSON.parse(text)
+  const parsed = readJson(path)
   if (isRecord(parsed)) return parsed as Record<string, unknown>
   throw new CacheConfigError(`${path} must be a JSON object, such as {"port": 5000}`)
+}
+
+function readJson(path: string): unknown {
+  const bytes = readOptionFile(path, '--config')
+  try {
+    // Without `fatal`, a password in another encoding would silently change.
+    return JSON.parse(new TextDecoder('utf-8', { fatal: true }).decode(bytes))
+  } catch (error) {
+    // The parser's error can quote a password, so it's neither shown nor kept as the cause.
+    throw new CacheConfigError(
+      error instanceof SyntaxError
+        ? `${path} is not valid JSON: write an object such as {"port": 5000}, with names and strings in double quotes, each backslash doubled, and no comments or trailing commas`
+        : `${path} is not UTF-8 text: if it's UTF-16 or Latin-1, save it as UTF-8`,
+    )
+  }
 }
 
 function tlsOf(given: (name: Setting) => string | undefined): TlsOptions | undefined {

@@ -17,8 +17,8 @@ import { readTrace } from './trace/read-trace.js'
 
 export const simulate: Command = {
   help: `mtaio simulate TRACE...       Replay requests and show each eviction policy's hit rate. A trace can be a list of keys,
-                              CSV, JSON Lines, an access log, or redis-cli monitor output, optionally gzipped. Use -
-                              to read from standard input
+                              CSV, JSON Lines, an access log, or redis-cli monitor output, in UTF-8. A .gz file is
+                              decompressed. Use - to read from standard input
   --policies NAMES            Comma-separated policies to compare (default: all):
                               ${POLICY_NAMES.join(', ')}
   --sizes SIZES               Cache sizes, as a percentage of all keys (1%), in entries (5000), or in bytes (64mb).
