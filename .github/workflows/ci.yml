@@ -75,7 +75,7 @@ jobs:
           fetch-depth: 0
       - uses: actions/setup-node@v6
         with:
-          # The oldest supported version. Most deep files run on Node 24 all the same.
+          # The oldest supported major version. Most deep files run on Node 24 all the same.
           node-version: 20
       # .ci/install takes PostgreSQL 14 and 18, MySQL, and Valkey from conda-forge.
       - uses: mamba-org/setup-micromamba@v3

@@ -3,7 +3,6 @@
  * `node:tls` takes 15 to 35 ms of CPU time and `node:fs` 5 to 10 ms, because `import` evaluates every export, even
  * those that Node.js normally loads on demand.
  */
-import Module from 'node:module'
 
 interface Builtins {
   'node:dns': typeof import('node:dns')
@@ -17,9 +16,7 @@ const loaded: Partial<Builtins> = {}
 
 /** Returns a built-in Node.js module, loading it on first use. */
 export function builtin<Name extends keyof Builtins>(name: Name): Builtins[Name] {
-  // `getBuiltinModule` requires Node.js 20.16. The `createRequire` fallback can use any path, because built-in modules
-  // resolve from anywhere.
-  loaded[name] ??= (process.getBuiltinModule?.(name) ?? Module.createRequire(process.execPath)(name)) as Builtins[Name]
+  loaded[name] ??= process.getBuiltinModule(name) as Builtins[Name]
   return loaded[name] as Builtins[Name]
 }
 

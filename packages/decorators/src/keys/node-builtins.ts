@@ -17,7 +17,7 @@ interface NodeModules {
 }
 
 /**
- * Returns a built-in module, or `undefined` if the runtime lacks `process.getBuiltinModule` (added in Node.js 20.16).
+ * Returns a built-in module, or `undefined` in a runtime without them, such as a browser.
  */
 export function nodeModule<N extends keyof NodeModules>(name: N): NodeModules[N] | undefined {
   const { process: host } = globalThis as { process?: { getBuiltinModule?(name: string): unknown } }

@@ -111,8 +111,7 @@ export function readOrRun(pinned: PinnedCall, loading: GetOrSetOptions | undefin
     own = outcome
     return undefined
   }
-  // Node.js 20.0 to 20.2 lack `AbortSignal.any`, so only the first signal applies there.
-  const signal = signals.length > 1 ? (AbortSignal.any?.(signals) ?? signals[0]) : signals[0]
+  const signal = signals.length > 1 ? AbortSignal.any(signals) : signals[0]
   // Pass the tags up front, so that a call made after they're invalidated doesn't join an older in-flight load.
   const how = (signal ?? fingerprint ?? tags) === undefined ? loading : { ...loading, signal, fingerprint, tags }
   const withheldBefore = withheldKeys

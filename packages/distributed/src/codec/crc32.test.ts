@@ -22,6 +22,11 @@ describe('crc32', () => {
     expect(crc32(new TextEncoder().encode(text), 0, text.length)).toBe(sum)
   })
 
+  it('keeps the seed of an empty input, and accepts a signed seed', () => {
+    expect(crc32(new Uint8Array(new ArrayBuffer(0)), 7, 0)).toBe(7)
+    expect(crc32(Uint8Array.of(1), -7, 1)).toBe(slowly(Uint8Array.of(1), -7))
+  })
+
   it('matches a bit-by-bit reference implementation for short and long inputs', () => {
     fc.assert(
       fc.property(

@@ -6,7 +6,7 @@ const WORTH_CHECKING = 1024
 
 /** Whether the text is free of lone surrogates, which UTF-8 can't encode. */
 export function isWellFormed(text: string): boolean {
-  return (text as string & { isWellFormed(): boolean }).isWellFormed()
+  return text.isWellFormed()
 }
 
 /** Decodes UTF-8. Unlike a default `TextDecoder`, it preserves a leading byte order mark. */

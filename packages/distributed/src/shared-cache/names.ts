@@ -18,11 +18,6 @@ export function checkWellFormed(name: string, what: string, Type: typeof CacheEr
   throw new Type(`${what} must be well-formed Unicode: ${shown} has half of a surrogate pair; use toWellFormed()`)
 }
 
-/** Replaces each lone surrogate with U+FFFD, as UTF-8 encoding would. */
-export function toWellFormed(name: string): string {
-  return isWellFormed(name) ? name : name.replace(/\p{Surrogate}/gu, '\uFFFD')
-}
-
 /**
  * Keeps a tag with malformed Unicode from failing a `getOrSet` call, because tags often contain user input. Such a tag
  * throws if it's in the options, so this sets the tags from inside the loader instead. The caller then gets the value

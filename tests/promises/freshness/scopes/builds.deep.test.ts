@@ -102,10 +102,7 @@ describe('in a bundle', () => {
     expect(await outcomes([])).toEqual([refusal, refusal])
   })
 
-  it.runIf('getBuiltinModule' in process)(
-    'for Cloudflare Workers, inheritTags and aroundTransaction work through nodejs_compat',
-    async () => {
-      expect(await outcomes(['workerd'])).toEqual([['u'], 'committed'])
-    },
-  )
+  it('for Cloudflare Workers, inheritTags and aroundTransaction work through nodejs_compat', async () => {
+    expect(await outcomes(['workerd'])).toEqual([['u'], 'committed'])
+  })
 })

@@ -53,7 +53,7 @@ export function loadDriver(): Driver {
 }
 
 function builtInDriver(): Driver | undefined {
-  const sqlite = withoutExperimentalWarning(() => process.getBuiltinModule?.('node:sqlite') as NodeSqlite | undefined)
+  const sqlite = withoutExperimentalWarning(() => process.getBuiltinModule('node:sqlite') as NodeSqlite | undefined)
   if (sqlite === undefined) return undefined
   return (path, readOnly) => {
     const database = new sqlite.DatabaseSync(path, { readOnly })
