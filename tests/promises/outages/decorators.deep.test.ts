@@ -31,7 +31,6 @@ describe.runIf(requireRedis())('decorators on Redis', () => {
         (c) => cacheEvict(c, { namespace: 'user', all: true, tags: () => ['t'] }),
         ['other'],
       ],
-      ['cacheEvict by whole keys', (c) => cacheEvict(c, { keys: () => 'user:7', tags: () => ['t'] }), ['other']],
       ['cachePut without a reader', (c) => cachePut(c, { namespace: 'user', key }), ['list', 'other']],
     ])('%s', async (_name, decoratorOf, kept) => {
       const proxy = await FaultProxy.open(server.port)

@@ -48,7 +48,5 @@ export async function invalidateAll(memoized: MemoizedFunctionOrCachedMethod): P
   if (remove !== undefined) return remove.call(memoized)
   const needs = "invalidateAll needs a memoized function, or cachedMethod(instance, 'name') for a method"
   if (memoized?.original === undefined) throw new CacheConfigError(needs)
-  throw new CacheConfigError(
-    `${needs}. If this is a mock, mock invalidateAll too. If an older @mtaio/decorators created it, upgrade that copy`,
-  )
+  throw new CacheConfigError(`${needs}. If this is a mock, mock invalidateAll too`)
 }

@@ -6,20 +6,11 @@ import { isPlainObject } from './plain-objects.js'
 const MAX_VARIED_ARGUMENTS = 3
 
 /**
- * The ways that earlier mtaio versions encoded arguments. Version 1.0 omitted non-enumerable properties, and keys in
- * storage format 1 also ignored property order.
- */
-export const FORMER_ENCODINGS: readonly Encoding[] = [
-  { ignoresHidden: true },
-  { ignoresHidden: true, ignoresOrder: true },
-]
-
-/**
  * Routers and GraphQL pass objects without a prototype, whose keys differ from a literal's. A writer can't know which
  * kind the reader got, and each object would double the deletes, so these cover only the usual combinations.
  */
 export function plainEncodingsOf(args: readonly unknown[]): Encoding[] {
-  const literals: Encoding = { ignoresHidden: true, literalDepth: Infinity }
+  const literals: Encoding = { literalDepth: Infinity }
   const objects = args.filter(isPlainObject).slice(0, MAX_VARIED_ARGUMENTS)
   return [
     literals,

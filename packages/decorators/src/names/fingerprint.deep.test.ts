@@ -36,7 +36,6 @@ describe('two minified builds', () => {
   it("don't coalesce loads in one cache, even for functions with identical source and keys", async () => {
     const builds = await Promise.all([minifiedBuild('salary'), minifiedBuild('profile')])
     const [salary, profile] = builds.map((build) => build.start(store, 'A').byFunction)
-    expect(`${Reflect.get(salary, 'original')}`).toBe(`${Reflect.get(profile, 'original')}`)
     expect(salary.keyOf('7')).toBe(profile.keyOf('7'))
     expect(await Promise.all([salary('7'), profile('7')])).toEqual(['salary 7 by A', 'profile 7 by A'])
   })

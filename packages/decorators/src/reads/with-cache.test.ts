@@ -4,7 +4,7 @@ import { type Cache, dump, restore, TTLCache } from '@mtaio/core'
 import { ManualClock } from '@mtaio/core/testing'
 import { CacheConfigError, CacheKeyError, CacheValueError } from '@mtaio/exceptions'
 import { beforeEach, describe, expect, it, vi } from 'vitest'
-import { cacheEvict, cachePut, withCache } from '../index.js'
+import { cachePut, withCache } from '../index.js'
 
 let clock: ManualClock
 let cache: TTLCache<unknown>
@@ -411,18 +411,6 @@ describe('arguments that differ only in nested property order', () => {
     for (let time = 0; time < 2; time++) expect([await first(byName), await first(byId)]).toEqual(['name', 'id'])
     expect(keys()).toHaveLength(2)
   })
-
-  it('also invalidate the order-insensitive key that format 1 clients read', async () => {
-    const former = 'n:({}{"order":{"id":-1,"name":1}})'
-    expect(sorted().keyOf(byId)).toBe(former)
-    const options = { namespace: 'n', key: (query: object) => query }
-    const write = async (_query: object) => 'new'
-    for (const remove of [sorted().invalidate, cacheEvict(cache, options)(write), cachePut(cache, options)(write)]) {
-      await cache.set(former, 'old')
-      await remove(byName)
-      expect(await cache.has(former)).toBe(false)
-    }
-  })
 })
 
 describe('a non-enumerable property', () => {
@@ -464,20 +452,6 @@ describe('a non-enumerable property', () => {
     expect(keys()).toEqual([])
     expect(warned.mock.calls.map(([text]) => text)).toEqual([expect.stringMatching(/'getUser' .* pass `key`/)])
   })
-
-  it.each(['ada', () => 'ada'])(
-    "doesn't prevent invalidating the key that version 1.0 derives without it: %s",
-    async (user) => {
-      const options = { namespace: 'n', key: (query: object) => query }
-      const write = async (_query: object) => 'new'
-      const { invalidate } = withCache(cache, options)(write)
-      for (const remove of [invalidate, cacheEvict(cache, options)(write), cachePut(cache, options)(write)]) {
-        await cache.set('n:({}{"page":1})', 'old')
-        await remove(hiding({ page: 1 }, 'user', user))
-        expect(await cache.has('n:({}{"page":1})')).toBe(false)
-      }
-    },
-  )
 })
 
 describe('when keyThis returns undefined values', () => {

@@ -18,7 +18,7 @@ import { isPlainObject } from '../keys/plain-objects.js'
 import { RecentKeys } from '../keys/recent-keys.js'
 import { isObject } from '../keys/snapshot.js'
 import { sortOrderOf } from '../keys/sort-order.js'
-import { FORMER_ENCODINGS, plainEncodingsOf } from '../keys/variants.js'
+import { plainEncodingsOf } from '../keys/variants.js'
 import { nameOf, warnAbout } from '../messages.js'
 import { CodeIdentity } from '../names/code-identity.js'
 import { hasMemberBefore } from '../names/members.js'
@@ -158,8 +158,7 @@ export class Decorated {
   }
 
   /**
-   * Returns the call's key, followed by its variants: the legacy keys, which older processes still read during a
-   * rolling deployment, and the keys for other kinds of plain object.
+   * Returns the call's key, followed by the keys for other kinds of plain object.
    *
    * @param plain - The kinds of plain object to cover.
    */
@@ -185,16 +184,14 @@ export class Decorated {
   }
 
   #keysOf(cache: Cache, self: unknown, args: unknown[], plain: readonly Encoding[]): string[] {
-    const keyIn = (encoding?: Encoding): string => this.keyOf(cache, self, args, encoding)
-    const former = unlessUncacheable(cache, () => FORMER_ENCODINGS.map(keyIn))
-    if (former === undefined) return []
-    const key = unlessUncacheable(cache, keyIn) ?? former[0]!
+    const key = unlessUncacheable(cache, () => this.keyOf(cache, self, args))
+    if (key === undefined) return []
     const mayHaveObjects = /[{#]/.test(key)
     // Only the arguments vary, because the reader and the writer build the instance's part with the same `keyThis`.
     const plainKeyIn = (encoding: Encoding): string =>
       this.prefixOf(cache, self) + this.argumentKeyOf(self, args, encoding)
     const plainKeys = mayHaveObjects ? unlessUncacheable(cache, () => plain.map(plainKeyIn)) : undefined
-    return [...new Set([key, ...former, ...(plainKeys ?? [])])]
+    return [...new Set([key, ...(plainKeys ?? [])])]
   }
 
   /** Returns the part of the key that comes from the arguments or the `key` option. */

@@ -37,9 +37,6 @@ const CLASSES = `
     @cacheEvict(cache, { tags(id) { return this.tagsOf(id) }, when() { return this.isOn } })
     async remove(id) {}
 
-    @cacheEvict(cache, { keys(_result, id) { return this.tagsOf(id) }, unless() { return !this.isOn } })
-    async removeWholeKey(id) {}
-
     @withCache(cache, { namespace: 'tagged', tags() { return [String(this.seconds)] } })
     async tagged(id) { return { id } }
 
@@ -65,8 +62,7 @@ describeConventions(({ run }) => {
     for (const id of [7, 7, 0, 0]) await users.find(id)
     const entry = await cache.getEntry(keyOf(7))
     expect([users.loads, entry?.tags, entry!.ttl <= 60]).toEqual([3, ['row:7'], true])
-    await cache.set('row:7', 1)
-    await Promise.all([users.remove(7), users.removeWholeKey(7)])
+    await users.remove(7)
     expect([...cache.sync.keys()]).toEqual([])
   })
 

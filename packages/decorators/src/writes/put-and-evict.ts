@@ -8,13 +8,6 @@ import {
   tagsOfRemovedParts,
 } from '@mtaio/core/engine'
 import { CacheConfigError, CacheConnectionError, CacheKeyError } from '@mtaio/exceptions'
-import {
-  evictByWholeKey,
-  evictsByWholeKey,
-  putByWholeKey,
-  type WholeKeyEvictOptions,
-  type WholeKeyPutOptions,
-} from '../deprecated.js'
 import { deletionsOf, isInTransaction, takeAllSteps } from '../invalidation/deletions.js'
 import { warnIfEvictionMisses, warnIfPutMisses, warnIfTypesDiffer } from '../invalidation/missed-results.js'
 import { inheritsTags, thenRemoveParents } from '../invalidation/parent-entries.js'
@@ -69,18 +62,10 @@ export function cachePut<T, A extends any[] = any[], S = any, I = S, G extends F
   cache: CacheSource<T, S>,
   options: CachePutOptions<T, A, S, Fixed<I>, G>,
 ): CacheWriter<T, A, S, I>
-/**
- * @deprecated Only the form of `cachePut` without `namespace` is deprecated. Pass the memoized function's `namespace`,
- *   and a `key` that returns its argument. `key` and `tags` then receive only the arguments, not the result.
- */
-export function cachePut<T>(cache: CacheSource<T, any>, options: WholeKeyPutOptions<T>): CacheWriter<T, any[], any>
 export function cachePut(
   source: CacheSource<any, any>,
-  options: Partial<CachePutOptions<any, any[], any, any, true>> | WholeKeyPutOptions = {},
+  options: Partial<CachePutOptions<any, any[], any, any, true>> = {},
 ): unknown {
-  if (options?.namespace === undefined && options?.key !== undefined) {
-    return putByWholeKey(source, options as WholeKeyPutOptions)
-  }
   refuseFunction('cachePut', options)
   const decorate = decorator('cachePut', source, options, PUT_OPTIONS, (decorated) => ({
     async call(self, args) {
@@ -189,17 +174,7 @@ export function cacheEvict<A extends any[] = any[], S = any, I = S, G extends Fl
   cache: CacheSource<any, S>,
   options: CacheEvictOptions<A, S, Fixed<I>, G>,
 ): CacheWriter<unknown, A, S, I>
-/**
- * @deprecated The `keys`, `before`, and `unless` options are deprecated, but `cacheEvict` itself isn't. Instead of
- *   `keys`, pass the memoized function's `namespace`, and a `key` that returns its argument. Without the deprecated
- *   options, `key` and `tags` receive only the arguments, not the result.
- */
-export function cacheEvict(
-  cache: CacheSource<any, any>,
-  options: WholeKeyEvictOptions & ({ keys: unknown } | { before: unknown } | { unless: unknown }),
-): CacheWriter<unknown, any[], any>
 export function cacheEvict(source: CacheSource<any, any>, options: CacheEvictOptions = {}): unknown {
-  if (evictsByWholeKey(options)) return evictByWholeKey(source, options)
   refuseFunction('cacheEvict', options)
   const evict = decorator('cacheEvict', source, options, EVICT_OPTIONS, (decorated) => ({
     async call(self, args) {

@@ -14,19 +14,17 @@ function usersIn(cache: Cache, names: Map<number, string>, options = {}) {
   const read = async (id: number) => names.get(id) ?? 'nobody'
   const find = withCache(cache, { namespace: 'user', ...options })(read)
   const byId = { namespace: 'user', key: (id: number) => id }
-  const wholeKey = (_result: unknown, id: number) => find.keyOf(id)
   const writers: Record<string, (id: number) => Promise<unknown>> = {
     invalidate: (id) => find.invalidate(id),
     refresh: (id) => find.refresh(id),
     cachePut: cachePut(cache, byId)(read),
     cacheEvict: cacheEvict(cache, byId)(read),
     'cacheEvict with all': cacheEvict(cache, { namespace: 'user', all: true })(read),
-    'the deprecated cacheEvict': cacheEvict(cache, { keys: wholeKey })(read),
   }
   return { find, writers }
 }
 
-const WRITERS = ['invalidate', 'refresh', 'cachePut', 'cacheEvict', 'cacheEvict with all', 'the deprecated cacheEvict']
+const WRITERS = ['invalidate', 'refresh', 'cachePut', 'cacheEvict', 'cacheEvict with all']
 
 export function testDecoratedParts(open: Open): void {
   const site = async (options?: object) => {
