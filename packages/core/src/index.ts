@@ -20,7 +20,38 @@ export {
 } from '@mtaio/policies'
 export type { Advice, AdviceRow } from '@mtaio/policies/advice'
 export { type CancelTimer, type Clock, systemClock } from './async/clock.js'
-export type * from './cache.js'
+export type {
+  Cache,
+  CacheEntry,
+  CacheEvents,
+  CacheKey,
+  CacheStats,
+  CacheValue,
+  Duration,
+  Entries,
+  Expiry,
+  GetOrSetOptions,
+  IncrementOptions,
+  Inspection,
+  IterationOptions,
+  Load,
+  LoadContext,
+  LoadingOptions,
+  LoadMany,
+  LoadManyContext,
+  NamespaceOptions,
+  RemovalCause,
+  SchemaIssue,
+  SchemaResult,
+  SetOptions,
+  StandardSchema,
+  SyncCache,
+  SyncGetOrSetOptions,
+  SyncLoadContext,
+  SyncTransaction,
+  Transaction,
+  TransactionOptions,
+} from './cache.js'
 export { aroundTransaction } from './freshness/around-transaction.js'
 export { type Mismatch, type StopVerifying, type VerifyHitsOptions, verifyHits } from './freshness/verify-hits.js'
 export { type Bytes, memoryLimit } from './input/memory-limit.js'

@@ -1,4 +1,4 @@
-export { Adaptive, adaptive } from './adaptive.js'
+export { adaptive } from './adaptive.js'
 export { createPolicy, EvictionPolicy, policyNamed } from './eviction-policy.js'
 export { FIFO, fifo } from './fifo.js'
 export { instantiatePolicy } from './instantiate.js'

@@ -1,7 +1,7 @@
 /**
  * The MessagePack tokens that this package uses. See https://github.com/msgpack/msgpack/blob/master/spec.md.
  *
- * Objects use msgpackr's record extension, for compatibility with older clients. The first object with a given list of
+ * Objects use msgpackr's record extension, which stored values depend on. The first object with a given list of
  * property names is written as `d4 72 id [names] values…`, and later ones as `id values…`. Record IDs use the tokens
  * 0x40–0x7f, which normally represent small integers.
  */

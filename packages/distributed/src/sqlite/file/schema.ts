@@ -96,8 +96,8 @@ const TABLES = `
 `
 
 /**
- * A table and an index that don't require a new schema version. Older releases can ignore them and still share the
- * file, because SQLite maintains the index, and a `heads` row is only used while its version matches the entry's.
+ * A table and an index that don't require a new schema version. They're added to a file that lacks them, and a
+ * `heads` row is only used while its version matches the entry's.
  */
 const ADDITIONS = `
   -- A large record without its payload, because SQLite cannot read a part of a column. It counts only for the entry of that version.

@@ -10,8 +10,7 @@
  * released automatically if the process is killed.
  *
  * A database is identified by its inode and birth time, because `tar x`, or `rm` followed by `cp`, often reuses the
- * inode of a closed file. The birth time is in a separate table for compatibility with 1.1.0 processes, which share the
- * guard but only know the `owner` table.
+ * inode of a closed file. The birth time is in a separate table, which a guard file from 1.1.0 lacks.
  */
 
 import { dirname } from 'node:path'
