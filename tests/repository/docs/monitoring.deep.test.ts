@@ -226,7 +226,7 @@ describe.runIf(requirePromtool())('with 60-second scrapes', () => {
       [panel('Entries'), byCache(4)],
       [panel('Weight'), byCache(40)],
       [`${perMinute(panel('Entries that left'))} > 0`, { '{cache_removal_reason="deleted"}': 4 }],
-      [perMinute(panel('Loads')), { '{cache_load_outcome="success"}': 4 }],
+      [perMinute(panel('Loads')), { '{cache_load_outcome="success"}': 4, '{cache_load_outcome="failure"}': 0 }],
       [`${panel('Duration of loads')} > bool 0`, { '{}': 1 }],
     )
   })

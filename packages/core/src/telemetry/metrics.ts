@@ -55,6 +55,15 @@ export const METRICS: readonly MetricDefinition[] = [
     read: ({ mismatches = 0 }) => mismatches,
   },
   {
+    // Unlike the histogram of load durations, this starts at 0 in OpenTelemetry, so the first failures show as an
+    // increase.
+    name: 'cache.loads',
+    kind: 'counter',
+    description: 'Loads, by how they ended.',
+    attribute: 'cache.load.outcome',
+    read: ({ loads, loadFailures }) => ({ success: loads, failure: loadFailures }),
+  },
+  {
     name: 'cache.writes',
     kind: 'counter',
     description: 'Values stored, loaded ones included.',
