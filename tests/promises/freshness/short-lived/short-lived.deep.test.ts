@@ -5,7 +5,7 @@ import { promisify } from 'node:util'
 import { describe, expect, it } from 'vitest'
 import { bundleScript } from '#kit/clients/run-script.js'
 import { requireRedis, startRedisServer, temporaryFolder } from '#kit/servers/redis-server.js'
-import { startRedisCluster, startSentinels } from '#kit/servers/redis-topologies.js'
+import { command, startRedisCluster, startSentinels } from '#kit/servers/redis-topologies.js'
 import { startNodes } from '#kit/servers/started-nodes.js'
 import { sqliteNode } from '../../../../scripts/lib/sqlite-node.mjs'
 import { CALLS } from './calls.js'
@@ -21,6 +21,13 @@ const redis = async () => `127.0.0.1:${(await startRedisServer()).port}`
 const replicas = async () => (await Promise.all([redis(), redis(), redis()])).join()
 const sentinel = async () => (await startSentinels()).url
 const cluster = async () => (await startRedisCluster({ replicas: false })).url
+
+/** Has more keys than a client samples when it starts. */
+async function crowdedRedis(): Promise<string> {
+  const server = await startRedisServer()
+  await command(server, 'EVAL', "for i = 1, 100000 do redis.call('SET', 'other:' .. i, i) end", 0)
+  return `127.0.0.1:${server.port}`
+}
 
 async function resultsOf(program: string, job: Job): Promise<unknown[]> {
   // Compiling the bundle would otherwise take most of each process's time.
@@ -51,7 +58,7 @@ describe('processes that each make one call and exit see the same results as one
   it('on the embedded server', () => compareProcesses(embedded), TIMEOUT)
 
   it.runIf(requireRedis()).each([
-    ['one Redis server', redis, {}],
+    ["one Redis server, beside another application's keys", crowdedRedis, {}],
     ['one Redis server, with a near cache', redis, { nearCache: true }],
     ['standalone replicas', replicas, {}],
     ['standalone replicas, with a near cache', replicas, { nearCache: true }],
