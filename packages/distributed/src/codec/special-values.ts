@@ -1,7 +1,7 @@
 /**
  * Serializes *special values*, which plain MessagePack would change or lose, such as `Buffer`, `Set`, `Map`, errors,
- * large BigInts, and −0. Each is written as a single-entry map from its kind to its content. Plain objects are never
- * written as maps, so this is unambiguous.
+ * large BigInts, −0, arrays with named properties, and objects without a prototype. Each is written as a single-entry
+ * map from its kind to its content. Plain objects are never written as maps, so this is unambiguous.
  */
 import types from 'node:util/types'
 import { quoted } from '@mtaio/core/engine'
@@ -26,6 +26,12 @@ const KINDS = {
   view: ([name, bytes]: [string, unknown]) => new (classNamed(name, VIEWS))(memoryOf(bytes)),
   map: (entries: [unknown, unknown][]) => new Map(entries),
   set: (values: unknown[]) => new Set(values),
+  bare: (properties: unknown) => Object.setPrototypeOf(recordOf(properties), null),
+  list: ([items, properties]: [unknown, unknown]) => {
+    // A `length` property would make a few bytes decode to an array of any size.
+    if (!Array.isArray(items) || 'length' in recordOf(properties)) throw new Error('an array is malformed')
+    return Object.assign(items, properties)
+  },
   regexp: ([source, flags]: [string, string]) => new RegExp(String(source), String(flags)),
   error: ([name, properties]: [string, [string, unknown, boolean][]]) => {
     const error = new (classNamed(name, ERRORS))()
@@ -84,6 +90,11 @@ function bytesOf({ buffer, byteOffset, byteLength }: ArrayBufferView): Uint8Arra
 function memoryOf(bytes: unknown): ArrayBuffer {
   if (types.isUint8Array(bytes)) return bytes.buffer as ArrayBuffer
   throw new Error('bytes are missing')
+}
+
+function recordOf(properties: unknown): object {
+  if (properties && Object.getPrototypeOf(properties) === Object.prototype) return properties as object
+  throw new Error('properties are missing')
 }
 
 function classNamed(name: string, known: readonly string[]): new (content?: ArrayBuffer) => object {
