@@ -23,8 +23,6 @@ const NEEDS_FRESH_SOURCES = [
   /resetModules|vi\.stubGlobal\(/,
   // Each copy emits a kind of warning only once.
   /emitWarning|(console|process), 'warn/,
-  // The caches of other files would refresh the cached time.
-  /\bcoarse\[/,
   // This helper registers its cleanup when it's imported.
   /core-process\.js/,
 ]

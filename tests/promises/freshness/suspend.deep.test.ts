@@ -1,4 +1,3 @@
-import { TTLCache } from '@mtaio/core'
 import { Cluster } from 'ioredis'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { openCache } from '#kit/clients/open-cache.js'
@@ -133,14 +132,6 @@ it.runIf(requireRedis())(
     }
   },
 )
-
-it("time asleep counts toward a TTLCache's TTLs only if its clock uses Date.now", async () => {
-  const machine = new SleepingMachine()
-  const caches = [new TTLCache(), new TTLCache({ clock: { now: () => Date.now() } })]
-  for (const cache of caches) await cache.set('k', 'v', '20s')
-  machine.suspend(25)
-  expect(await Promise.all(caches.map((cache) => cache.get('k')))).toEqual(['v', undefined])
-})
 
 describe.runIf(requireRedis())('a Redis Cluster client after its process was frozen', () => {
   /** Each master announces the port of a proxy. */

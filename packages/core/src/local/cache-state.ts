@@ -1,6 +1,7 @@
 /** The state that all namespaces of a local cache share: the options, store, sweeper, and callback queue. */
 import { instantiatePolicy, type Policy } from '@mtaio/policies'
 import { CallbackQueue } from '../async/callback-queue.js'
+import { type Clock, SuspendAwareClock, systemClock } from '../async/clock.js'
 import type { Emitter } from '../async/events.js'
 import { HandleCollector } from '../async/handle.js'
 import type { CacheEvents } from '../cache.js'
@@ -26,6 +27,7 @@ interface Listening<T> {
 
 export class CacheState<T> implements SharedByNamespaces {
   readonly store: Store<T>
+  readonly clock: Required<Clock>
   readonly sweeper: Sweeper
   readonly callbacks: CallbackQueue
   readonly handles = new HandleCollector()
@@ -43,9 +45,10 @@ export class CacheState<T> implements SharedByNamespaces {
   ) {
     this.hooks = defaultHooks
     const { maxSize, maxWeight, clock, cleanupInterval, onEvicted, evictionReasons } = options
+    this.clock = clock === systemClock ? new SuspendAwareClock() : clock
     this.loading = checkLoading(options.loading)
     this.store = new Store<T>(maxSize, maxWeight, () => this.#makePolicy(), evictionReasons.includes('cleared'))
-    this.sweeper = new Sweeper(this.store, clock, cleanupInterval, () => this.settle())
+    this.sweeper = new Sweeper(this.store, this.clock, cleanupInterval, () => this.settle())
     this.callbacks = new CallbackQueue((error) => (this.store.root.view as Listening<T>).events.emit('error', error))
     if (onEvicted) this.store.removals = []
   }
@@ -65,10 +68,10 @@ export class CacheState<T> implements SharedByNamespaces {
   /** Changes the limits, and evicts what no longer fits. */
   resize(limits: Limits): void {
     this.options = withLimits(this.options, limits)
-    const { maxSize, maxWeight, evictionPolicy, clock } = this.options
+    const { maxSize, maxWeight, evictionPolicy } = this.options
     // Rebuild the policy only if its factory takes a capacity. Otherwise, rebuilding would just discard its usage
     // history.
-    this.store.resize(maxSize, maxWeight, clock.now(), evictionPolicy.length > 0)
+    this.store.resize(maxSize, maxWeight, this.clock.now(), evictionPolicy.length > 0)
     this.settle()
   }
 

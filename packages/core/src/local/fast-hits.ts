@@ -9,8 +9,7 @@ export interface FastHits {
    */
   hasFastHits(): boolean
   /**
-   * Returns a cached value and counts the hit, checking expiration against the exact time. A miss isn't counted,
-   * because the caller follows it with a normal read.
+   * Returns a cached value and counts the hit. A miss isn't counted, because the caller follows it with a normal read.
    */
   fastHit(key: string, fingerprint?: string): unknown
 }
