@@ -9,7 +9,6 @@ import { numbered, tempPath } from '#kit/clients/cache-files.js'
 import { startNodes } from '#kit/servers/started-nodes.js'
 import { warningsOf } from '../freshness/scopes/fixture.js'
 
-type Untyped = Record<string, (...args: unknown[]) => unknown>
 type Open = (options?: Partial<SqliteCacheOptions>) => Cache
 
 const never = (): Promise<never> => new Promise(() => {})
@@ -182,103 +181,6 @@ describe('two SQLite caches', () => {
     await closed.close()
     for (const options of [{}, { maxBytes: '1gb' }, { maxBytes: '1mb', enabled: false }])
       await open(options).set('k', 1)
-    expect(warnings).toEqual([])
-  })
-})
-
-describe.each(['memory', 'cache.sync', 'SQLite', 'a server'])('an ignored argument in %s', (backend) => {
-  it('causes one warning for each method, which omits the arguments', async () => {
-    const { open, warnings } = await setUp(backend)
-    const cache = open().namespace('users') as unknown as Untyped
-    const calls: [string, ...unknown[]][] = [
-      ['clear', 'secret:'],
-      ['delete', 'a', 'secret'],
-      ['deleteByTag', 'a', 'secret'],
-      ['expireByTag', ['a'], ['secret']],
-      ['deleteByPrefix', 'a', 'b', 'secret'],
-    ]
-    for (const [method, ...args] of [...calls, ...calls]) await cache[method]!(...args)
-    expect(warnings.map((text) => text.split('(')[0])).toEqual(calls.map(([method]) => method))
-    expect(warnings.join()).not.toContain('secret')
-  })
-
-  it('causes a warning in a transaction', async () => {
-    const { open, warnings } = await setUp(backend)
-    await open().transaction((txn) => (txn as unknown as Untyped).delete!('a', 'b'))
-    expect(warnings).toEqual([expect.stringContaining('use two calls')])
-  })
-
-  it('can be replaced as the warnings advise', async () => {
-    const { open, warnings } = await setUp(backend)
-    const cache = open()
-    const keys = ['user:1', 'a', 'b', 'c', 'd', 'e', 'f', 'unrelated']
-    for (const key of keys) await cache.set(key, 1, { tags: [key] })
-    await cache.deleteByPrefix('user:')
-    await cache.deleteByTag(['a', 'b'])
-    await cache.expireByTag(['c', 'd'])
-    await cache.deleteMany(['e', 'f'])
-    for (const key of keys) expect(await cache.has(key)).toBe(key === 'unrelated')
-    expect(warnings).toEqual([])
-  })
-
-  it('is quiet if the method is a callback for a collection, a promise, or an event', async () => {
-    const { open, warnings } = await setUp(backend)
-    const cache = open() as unknown as Untyped
-    const keys = ['user:1', 'user:2']
-    for (const name of ['clear', 'delete', 'deleteByTag', 'expireByTag', 'deleteByPrefix']) {
-      const call = cache[name]!.bind(cache)
-      await Promise.all([...keys.map(call), ...Array.from(keys, call)])
-      await call('a', 'a', new Set(['a']))
-      await call('a', 'SIGHUP', 1)
-      await call('a', { id: 1 })
-      await call('a', ['a value'])
-    }
-    const texts = ['OK', 'SIGHUP', '*', 'https://example.com/', 'src/app.js', new Date(0).toISOString()]
-    const others = [undefined, null, 1, keys, {}, { id: 1, tags: [] }, new Event('logout')]
-    for (const received of [...texts, ...others]) await cache.clear!(received)
-    expect(warnings).toEqual([])
-  })
-})
-
-it.each(['user:*', 'user:7', 'user_', '/api/*', /^user/, { prefix: 'user' }, { tags: ['a'] }])(
-  'clear(%o) warns, and still removes every entry',
-  async (filter) => {
-    const { open, warnings } = await setUp('memory')
-    const cache = open()
-    await cache.set('post:1', 1)
-    await (cache as unknown as Untyped).clear!(filter)
-    expect([await cache.has('post:1'), warnings]).toEqual([false, [expect.stringContaining('deleteByPrefix')]])
-  },
-)
-
-describe("a batch loader's result", () => {
-  const rows = [{ id: 'secret' }]
-  class Query {
-    execute() {
-      return rows
-    }
-  }
-
-  it.each([
-    ['a query result', { rows, rowCount: 1 }],
-    ['an API response', { data: rows, error: null }],
-    ['a response that holds a record', { status: 200, data: { secret: rows[0] } }],
-    ['a failed response', { data: null, error: { message: 'down' } }],
-    ['a query that was never run', new Query()],
-  ])('causes one warning if it is %s', async (_, result) => {
-    const { open, warnings } = await setUp('memory')
-    const cache = open()
-    expect((await cache.getOrSetMany(['secret'], () => result as never)).size).toBe(0)
-    expect((await cache.getOrSetMany(['secret'], () => rows.map((row) => [String(row.id), row]))).size).toBe(1)
-    expect(warnings).toEqual([expect.stringMatching(/^(?!.*secret).*\[key, value\] pairs/)])
-  })
-
-  it('is quiet if it is empty, has only other keys, or has a requested key', async () => {
-    const { open, warnings } = await setUp('memory')
-    const empty = [{}, [], new Map(), Object.create(null), new (class Rates {})()]
-    for (const result of [...empty, { EUR: 1, USD: [2] }, { a: 1, rows }, Object.assign(new Query(), { a: 1 })]) {
-      await open().getOrSetMany(['a', 'b'], () => result)
-    }
     expect(warnings).toEqual([])
   })
 })

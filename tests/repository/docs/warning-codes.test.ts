@@ -11,7 +11,8 @@ const page = read('docs/debugging.md')
 const TWO_MISTAKES = `
   import { TTLCache } from '@mtaio/core'
   const cache = new TTLCache({ defaultTtl: 60000 })
-  cache.deleteByPrefix('user:*')`
+  cache.on('set', () => { throw new Error('failed') })
+  cache.set('k', 1)`
 
 /** Runs a program in its own process, and returns what it wrote to standard error. */
 function warningsOf(contents: string, platform: Platform, ...flags: string[]): string {
@@ -29,8 +30,8 @@ it.runIf(process.allowedNodeEnvironmentFlags.has('--disable-warning'))(
   'the printed flag silences only its own warning',
   () => {
     const codesWith = (...flags: string[]) => warningsOf(TWO_MISTAKES, 'node', ...flags).match(/MTAIO_\w+/g)
-    expect(codesWith()).toEqual(['MTAIO_DURATION_UNIT', 'MTAIO_IGNORED_ARGUMENT'])
-    expect(codesWith(/--disable-warning=\w+/.exec(page)![0])).toEqual(['MTAIO_IGNORED_ARGUMENT'])
+    expect(codesWith()).toEqual(['MTAIO_DURATION_UNIT', 'MTAIO_CALLBACK_FAILED'])
+    expect(codesWith(/--disable-warning=\w+/.exec(page)![0])).toEqual(['MTAIO_CALLBACK_FAILED'])
   },
 )
 

@@ -29,12 +29,12 @@ export function loadSync<T>(
     const value = atOnce<T>('load', run.call(load))
     atOnce('schema', run.validate(value))
     run.accept(value)
-    if (run.leavesNoValue(fence) && run.mustRemoveOld(fence)) target.delete(key)
+    if (run.leavesNoValue(fence) && run.mustRemoveOld(fence)) target.removeOutdated(key)
     return target.fill(key, value, run, fence, undefined)
   } catch (error) {
     const isAbsent = isAbsence(error, key)
     run.outdatesOld ||= isAbsent
-    if (run.mustRemoveOld(fence)) target.delete(key)
+    if (run.mustRemoveOld(fence)) target.removeOutdated(key)
     if (isAbsent && options.allowUndefined) return undefined as T
     if (!run.isInCheck) target.loadFailed(key, error, run.seconds, false)
     throw error

@@ -1,6 +1,6 @@
 /** A minimal single-server wrapper around `DistributedCache`. */
 import type { Duration } from '@mtaio/core'
-import { warnOfFilter, warnOfSecondKey } from '@mtaio/core/engine'
+import { refuseExtraArguments } from '@mtaio/core/engine'
 import { CacheConnectionError } from '@mtaio/exceptions'
 import type { NodeInput } from '../transport/node-address.js'
 import { DistributedCache } from './distributed-cache.js'
@@ -23,6 +23,10 @@ export type CacheClientOptions<T = any> = Omit<
  * await client.disconnect()
  */
 export class CacheClient<T = any> {
+  static {
+    refuseExtraArguments(CacheClient.prototype, 'async')
+  }
+
   readonly #options: CacheClientOptions<T>
   #cache: DistributedCache<T> | undefined
 
@@ -77,9 +81,7 @@ export class CacheClient<T = any> {
   }
 
   /** Deletes a key, and returns whether it existed. */
-  delete(key: string): Promise<boolean>
-  async delete(key: string, ...extra: unknown[]): Promise<boolean> {
-    warnOfSecondKey(extra, 'delete', 'two calls')
+  async delete(key: string): Promise<boolean> {
     return this.#connected.delete(key)
   }
 
@@ -93,9 +95,7 @@ export class CacheClient<T = any> {
   }
 
   /** Deletes all entries in the client's namespace. */
-  clear(): Promise<void>
-  async clear(...extra: unknown[]): Promise<void> {
-    warnOfFilter(extra, "a DistributedCache's deleteByPrefix or deleteByTag")
+  async clear(): Promise<void> {
     await this.#connected.clear()
   }
 
