@@ -8,10 +8,12 @@ import { aroundTransaction, type Cache, type GetOrSetOptions, type Load } from '
 import { SessionStore } from '@mtaio/core/express-session'
 import { KeyvStore } from '@mtaio/core/keyv'
 import { cachePut, memoize } from '@mtaio/decorators'
+import { createCache } from '@mtaio/distributed'
 import { expect, it } from 'vitest'
 import { drawnCases } from '#kit/random-cases.js'
 import { inVirtualTime, type Settings, type Testbed } from '#kit/simulated/virtual-time.js'
 import { SharedFile } from '../../../simulation/src/deployments/file.js'
+import { Process } from '../../../simulation/src/deployments/process.js'
 import type { Scenario } from '../../../simulation/src/scenarios.js'
 import { SeededRandom } from '../../../simulation/src/seeded-random.js'
 import { Box, Inspector, scribbleOn } from './scribbles.js'
@@ -30,7 +32,7 @@ const CODECS: Record<string, Settings> = {
     },
   },
 }
-type Backend = 'Redis' | 'Redis during an outage' | 'SQLite' | 'a disabled cache'
+type Backend = 'Redis' | 'Redis during an outage' | 'SQLite' | 'memory' | 'a disabled cache'
 type Call = (cache: Cache<any>, key: string, options: GetOrSetOptions, load: Load<any>) => Promise<unknown>
 
 class History {
@@ -73,7 +75,10 @@ class History {
       ...(this.#random.chance(0.3) && { encryption: Buffer.alloc(32, 1) }),
     }
     const file = backend === 'SQLite' ? new SharedFile({} as Scenario, testbed.time, this.#random) : undefined
-    const open = (name: string) => (file?.start(name, settings) ?? testbed.client(name, settings)).cache as Cache<any>
+    const { clock } = new Process(testbed.time)
+    const memory = backend === 'memory' ? createCache('memory:', { ...settings, clock }) : undefined
+    const open = (name: string) =>
+      memory ?? ((file?.start(name, settings) ?? testbed.client(name, settings)).cache as Cache<any>)
     const caches = [open('first'), open('second')] as const
     try {
       await Promise.all(caches.map((cache) => cache.start()))
@@ -227,7 +232,7 @@ class History {
   }
 }
 
-it.each<Backend>(['Redis', 'Redis during an outage', 'SQLite', 'a disabled cache'])(
+it.each<Backend>(['Redis', 'Redis during an outage', 'SQLite', 'memory', 'a disabled cache'])(
   "callers that change everything they pass or receive never see each other's changes on %s",
   async (backend) => {
     const leaks: string[] = []

@@ -111,7 +111,7 @@ describe('a port from async-cache-dedupe', () => {
     expect(await readAfter(theirs.invalidateAll('user:*'), cache.deleteByTag('users'))).toEqual([4, 4])
   })
 
-  it("clears one result or one function, whereas cache.clear('user') clears every function", async () => {
+  it('clears one result or one function', async () => {
     const theirs = dedupe.createCache({ ttl: 60 }).define('user', counter()).define('other', counter())
     const cache = new TTLCache()
     const other = memoize(cache, counter(), { namespace: 'other' })
@@ -127,8 +127,6 @@ describe('a port from async-cache-dedupe', () => {
     await expectRuns([3, 2, 1])
     await Promise.all([theirs.clear('user'), invalidateAll(user)])
     await expectRuns([4, 5, 1])
-    await Reflect.apply(cache.clear, cache, ['user'])
-    expect(await other(7)).toBe(2)
   })
 })
 

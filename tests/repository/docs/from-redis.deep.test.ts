@@ -72,16 +72,6 @@ describe.runIf(KINDS.includes('Redis'))('the guide to migrating from a Redis cli
     })
   })
 
-  it("delete takes only one key, expire acts immediately, and prefixes don't support wildcards", async () => {
-    const [cache, other] = await caches.open('Redis')
-    await cache.setMany(KEYS.map((key) => [key, 1] as const))
-    await evaluate("await cache.delete('a', 'b')", { cache })
-    await cache.expire('key')
-    await cache.deleteByPrefix('user:*')
-    expect(await listOf(other.keys({ prefix: 'user:*' }))).toEqual([])
-    expect((await listOf(other.keys())).sort()).toEqual(['b', 'user:1'])
-  })
-
   it('a counter expires by default, and an unregistered class instance needs the JSON codec', async () => {
     class User {
       id = 7

@@ -8,6 +8,7 @@ import type { CacheEvents } from '../cache.js'
 import type { HitListener, SharedByNamespaces } from '../loading/load-target.js'
 import { type CheckedLoading, checkLoading } from '../loading/options.js'
 import { type CheckedOptions, type Limits, withLimits } from '../options/options.js'
+import type { Serializer } from './serializer.js'
 import { Store } from './store.js'
 import { Sweeper } from './sweeper.js'
 
@@ -22,7 +23,7 @@ export interface Hooks<T> {
 /** The subset of `LocalEntries` that's needed to emit a namespace's events. */
 interface Listening<T> {
   readonly events: Emitter<CacheEvents<T>>
-  queueEvent(event: 'evict' | 'expire', key: string, value: T): void
+  queueValueEvent(event: 'evict' | 'expire', key: string, stored: T): void
 }
 
 export class CacheState<T> implements SharedByNamespaces {
@@ -35,6 +36,8 @@ export class CacheState<T> implements SharedByNamespaces {
   readonly loading: CheckedLoading
   /** The user's `TTLCache` instance, whose class may override the `preSet` and `postGet` hooks. */
   hooks: Hooks<T>
+  /** Set by `createCache`. Without it, values are stored by reference. */
+  serializer: Serializer<T> | undefined
   hitListeners: readonly HitListener[] | undefined
   isClosed = false
 
@@ -57,12 +60,14 @@ export class CacheState<T> implements SharedByNamespaces {
     return this.options.inheritTags
   }
 
-  get hasPreSet(): boolean {
-    return this.hooks.preSet !== this.defaultHooks.preSet
+  /** Whether a serializer or the `preSet` hook stands between a given value and the stored one. */
+  get convertsWrites(): boolean {
+    return this.serializer !== undefined || this.hooks.preSet !== this.defaultHooks.preSet
   }
 
-  get hasPostGet(): boolean {
-    return this.hooks.postGet !== this.defaultHooks.postGet
+  /** Whether a serializer or the `postGet` hook stands between a stored value and the returned one. */
+  get convertsReads(): boolean {
+    return this.serializer !== undefined || this.hooks.postGet !== this.defaultHooks.postGet
   }
 
   /** Changes the limits, and evicts what no longer fits. */
@@ -87,7 +92,7 @@ export class CacheState<T> implements SharedByNamespaces {
         this.callbacks.push(() => onEvicted(key, value, cause))
       }
       const name = cause === 'capacity' ? 'evict' : cause === 'expired' ? 'expire' : undefined
-      if (name !== undefined) (namespace.view as Listening<T>).queueEvent(name, key, value)
+      if (name !== undefined) (namespace.view as Listening<T>).queueValueEvent(name, key, value)
     }
     event?.()
     this.callbacks.drain()

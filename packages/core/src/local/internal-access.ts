@@ -26,8 +26,10 @@ export function probeOf<T>(view: LocalEntries<T>): Probe<T> {
       const slot = view.slotOf(key)
       if (slot === 0) return undefined
       const { tags = [], fingerprint, sliding } = store.extraOf(slot) ?? {}
-      return { value: store.valueOf(slot), tags, fingerprint, endsAt: sliding?.limit ?? store.deadlines[slot]! }
+      const value = view.deserialize(key, store.valueOf(slot))
+      return { value, tags, fingerprint, endsAt: sliding?.limit ?? store.deadlines[slot]! }
     },
-    asStored: (key, value) => andThen(view.prepare(key, value, { ttlMs: FOREVER }), (entry) => entry.value),
+    asStored: (key, value) =>
+      andThen(view.prepare(key, value, { ttlMs: FOREVER }), (entry) => view.deserialize(key, entry.value)),
   }
 }

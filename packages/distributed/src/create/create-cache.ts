@@ -17,7 +17,8 @@ export type CacheUrl = string | URL | NodeInput | readonly NodeInput[] | null | 
  * Creates an in-memory, SQLite, or Redis cache, depending on the address. The connection or file is opened on first
  * use.
  *
- * - `undefined`, `''`, or `'memory:'` creates a `TTLCache`.
+ * - `undefined`, `''`, or `'memory:'` creates an in-memory cache. Like the others, it serializes values, so each
+ *   caller gets its own copy.
  * - `'file:.cache/app.db'`, `'sqlite:///var/cache/app.db'`, or a path ending in `.db`, `.db3`, `.sqlite`, or `.sqlite3`
  *   creates a `SqliteCache`.
  * - Anything that the `nodes` option accepts, such as `'redis://localhost:6379'`, creates a `DistributedCache`.

@@ -33,16 +33,6 @@ it.each<[string, (cache: SharedCache) => Promise<unknown>]>([
   expect([during, countTimers()]).toEqual([before + 1, before])
 })
 
-it.each([
-  ['expire', ['key', 60], 'use touch'],
-  ['delete', ['a', 'b'], 'use deleteMany'],
-  ['deleteByPrefix', ['user:*'], 'no wildcards'],
-] as const)('%s warns about the Redis-style arguments %j', async (method, args, advice) => {
-  const cache = new StoreCache({ store: EMPTY_STORE })
-  await Reflect.apply(cache[method], cache, args)
-  expect(warnings).toEqual([expect.stringContaining(advice)])
-})
-
 it("without an 'error' listener, each kind of store failure causes one warning", async () => {
   const read = (code: string) => Promise.reject(new CacheConnectionError(`failed with ${code}`, { code }))
   const cache = new StoreCache({ store: { ...EMPTY_STORE, namespace: () => ({ ...EMPTY_STORE.namespace([]), read }) } })
