@@ -65,6 +65,8 @@ class Walk implements Measurement {
     for (let position = start; position < childCount; position += step) {
       const child = childAt(Math.floor(position))
       this.#treeLength++
+      // The global object belongs to no value, but a jsdom document, for example, refers to it.
+      if (child === globalThis) continue
       if (!isObject(child)) leaves += sizeOfLeaf(child)
       else if (this.#found.has(child)) this.#treeLength = 0
       else if (this.#found.size < MOST_OBJECTS) this.#found.set(child, standsFor * step)
