@@ -1,19 +1,20 @@
 /** Compares statistics, events, and both kinds of metrics with counts that callers, loaders, and servers make. */
 import { join } from 'node:path'
 import { type Cache, TTLCache, verifyHits } from '@mtaio/core'
-import { meterCaches } from '@mtaio/core/otel'
-import { collectCaches } from '@mtaio/core/prometheus'
 import { ManualClock } from '@mtaio/core/testing'
-import { MeterProvider, MetricReader } from '@opentelemetry/sdk-metrics'
-import { Registry } from 'prom-client'
+import { createCache, type SharedCache } from '@mtaio/distributed'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { BACKENDS, startBackend } from '#kit/clients/every-backend.js'
 import { openCache } from '#kit/clients/open-cache.js'
 import { FaultProxy } from '#kit/faults/fault-proxy.js'
 import { closeAfterTest, temporaryFolder } from '#kit/servers/redis-server.js'
 import { startNodes } from '#kit/servers/started-nodes.js'
-import { seededRandom } from '../../../policies/src/testing/seeded-random.js'
-import { createCache, type SharedCache } from '../index.js'
+import {
+  exportToOpenTelemetry,
+  exportToPrometheus,
+  type Series,
+} from '../../../packages/core/test-support/exported-metrics.js'
+import { seededRandom } from '../../../packages/policies/src/testing/seeded-random.js'
 
 /** Where each statistic also appears: in an event, and in series that are named as in Prometheus. */
 const REPORTS = {
@@ -33,43 +34,8 @@ const REPORTS = {
 } as const
 type Statistic = keyof typeof REPORTS
 type Counts = Partial<Record<Statistic, number>>
-type Series = Record<string, number>
 
 const PATIENTLY = { timeout: 5000, interval: 5 }
-
-class OnDemandReader extends MetricReader {
-  protected async onForceFlush(): Promise<void> {}
-  protected async onShutdown(): Promise<void> {}
-}
-
-function exportToPrometheus(cache: Cache): () => Promise<Series> {
-  const registry = new Registry()
-  onTestFinished(collectCaches({ cache }, { registry }))
-  return async () => {
-    const series: Series = {}
-    for (const [, name, labels, value] of (await registry.metrics()).matchAll(/^(\w+){(.*)} (.+)$/gm)) {
-      const [, ...attributes] = Array.from(labels!.matchAll(/"(.*?)"/g), ([, text]) => text)
-      series[[name!.replace(/_total$|_seconds_count$/, ''), ...attributes].join(' ')] = Number(value)
-    }
-    return series
-  }
-}
-
-function exportToOpenTelemetry(cache: Cache): () => Promise<Series> {
-  const reader = new OnDemandReader()
-  onTestFinished(meterCaches({ cache }, { meterProvider: new MeterProvider({ readers: [reader] }) }))
-  return async () => {
-    const series: Series = {}
-    const { scopeMetrics } = (await reader.collect()).resourceMetrics
-    for (const { descriptor, dataPoints } of scopeMetrics.flatMap(({ metrics }) => metrics)) {
-      for (const { attributes, value } of dataPoints) {
-        const name = [descriptor.name.replaceAll('.', '_'), ...Object.values(attributes).slice(1)].join(' ')
-        series[name] = typeof value === 'number' ? value : value.count
-      }
-    }
-    return series
-  }
-}
 
 /** Watches everything that reports on a cache. */
 function observe(cache: Cache) {
