@@ -1,7 +1,6 @@
 /** Runs and records the operations that may call a loader, including the decorators. */
 
 import type { GetOrSetOptions, LoadMany } from '@mtaio/core'
-import { findNamespace } from '@mtaio/core/engine'
 import { cacheEvict, cachePut, invalidateAll, withCache } from '@mtaio/decorators'
 import { scopes } from '../../../packages/core/src/async/scope.js'
 import type { Call } from '../recording/call.js'
@@ -174,9 +173,7 @@ function put(actor: Actor, step: Step): Promise<void> {
   const hasRow = step.load.outcome !== 'no row'
   const value = valueFor(step, key)
   const storing = { ...cached, ttl: ttl ?? cached.ttl, tags: [...(cached.tags ?? []), ...tags] }
-  // `cachePut` only applies stale windows to real mtaio caches, not to the reference implementation.
-  const staleFor = findNamespace(client.cache) === undefined ? 0 : staleWindowOf(cached)
-  const write = { ...writeOf(key, value, storing), staleFor }
+  const write = { ...writeOf(key, value, storing), staleFor: staleWindowOf(cached) }
   // Wrap the reader first, because `cachePut` uses the options of the matching `withCache` function in its process.
   cachedFunction(actor, step)
   const save = cachePut(client.cache, { ...keyOptionsOf(step), ttl, tags: tagsOptionOf(step, tags) })

@@ -1,9 +1,11 @@
 /** One server revalidates while another one renders, without Next.js. tests/integrations/frameworks has the same race in real servers. */
 import { setImmediate } from 'node:timers/promises'
 import { type Cache, TTLCache } from '@mtaio/core'
+import { INTERNALS, internalsOf } from '@mtaio/core/engine'
 import { createUseCacheHandler } from '@mtaio/core/next'
 import fc from 'fast-check'
 import { beforeEach, expect, it, onTestFinished, vi } from 'vitest'
+import { asShared } from '#kit/clients/as-shared.js'
 import { DATA, many, PAGE, page, serverOver, stateOf } from './next-server.js'
 
 const PATH = '_N_T_/layout'
@@ -23,6 +25,7 @@ beforeEach(() => {
 /** Makes the cache behave like a shared one. Each call takes a little time, and waits for `gate` before it runs. */
 function distant(cache: Cache, gate: () => unknown): Cache {
   const methodOf = (name: PropertyKey) => {
+    if (name === INTERNALS) return internalsOf(asShared(cache))
     if (name === 'namespace') return (inner: string) => distant(cache.namespace(inner), gate)
     return async (...args: unknown[]) => {
       time += 1 / 64

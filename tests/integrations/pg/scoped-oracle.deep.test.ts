@@ -6,12 +6,12 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type Cache, TTLCache } from '@mtaio/core'
+import { INTERNALS, internalsOf, type SharedInternals } from '@mtaio/core/engine'
 import type { QueryStats } from '@mtaio/core/pg'
 import { postgresSetup } from '@mtaio/core/postgres'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { FaultProxy } from '#kit/faults/fault-proxy.js'
 import { cases } from '#kit/random-cases.js'
-import { READ_RENEWABLE } from '../../../packages/core/src/interop/renewable-read.js'
 import { seededRandom } from '../../../packages/policies/src/testing/seeded-random.js'
 import { KINDS, sharedCaches } from '../adapters/shared-cache.js'
 import { type Database, HAS_POSTGRES, usePostgres } from '../postgres/database.js'
@@ -246,13 +246,15 @@ function timeCursorWrites(cache: Cache, history: History): void {
   const namespace = cache.namespace.bind(cache)
   cache.namespace = (name: string) => {
     const cursors: any = namespace(name)
-    const [set, readRenewable] = [cursors.set.bind(cursors), cursors[READ_RENEWABLE].bind(cursors)]
+    const set = cursors.set.bind(cursors)
     cursors.set = (...args: unknown[]) => history.writeCursor(() => set(...args))
-    cursors[READ_RENEWABLE] = async (...args: unknown[]) => {
-      const read = await readRenewable(...args)
+    const internals = internalsOf(cursors) as SharedInternals
+    const readRenewable = async (key: string, isUse: boolean) => {
+      const read = await internals.updates().readRenewable(key, isUse)
       const touch = read?.touch.bind(read)
-      return read && Object.assign(read, { touch: (ttl: number) => history.writeCursor(() => touch(ttl)) })
+      return read && Object.assign(read, { touch: (ttl: number) => history.writeCursor(() => touch!(ttl)) })
     }
+    Object.defineProperty(cursors, INTERNALS, { value: { ...internals, updates: () => ({ readRenewable }) } })
     return cursors
   }
 }

@@ -1,5 +1,6 @@
 /** Tests counters and other conditional writes with several clients, including on servers that are full or down. */
 import { setTimeout as sleep } from 'node:timers/promises'
+import { internalsOf, type SharedInternals } from '@mtaio/core/engine'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { logCommands } from '#kit/clients/command-log.js'
 import { openCache } from '#kit/clients/open-cache.js'
@@ -14,7 +15,6 @@ import { outcomeOf } from '../../../packages/distributed/src/store/outcome.js'
 type Server = { readonly port: number }
 
 const PATIENT = { operationTimeout: 30 }
-const REPLACE = Symbol.for('@mtaio/replace')
 const times = <R>(count: number, make: (index: number) => R): R[] => Array.from({ length: count }, (_, i) => make(i))
 
 /** Opens clients that derive the same version from the same read. The latency makes their reads overlap. */
@@ -58,7 +58,11 @@ describe.runIf(requireRedis())('concurrent clients that generate identical write
   it("don't lose concurrent updates to a session", async () => {
     const clients: any[] = await openRivals(await oneServer(), 4)
     await clients[0].set('s', '')
-    await Promise.all(clients.map((cache, i) => cache[REPLACE]('s', (stored: string) => stored + i, 600)))
+    await Promise.all(
+      clients.map((cache, i) =>
+        (internalsOf(cache) as SharedInternals).updates<string>().replace('s', (stored: string) => stored + i, 600),
+      ),
+    )
     expect([...(await clients[0].get('s'))].sort().join('')).toBe('0123')
   })
 

@@ -14,7 +14,7 @@ import {
   verifyHits,
   withLock,
 } from '@mtaio/core'
-import { findNamespace, scopes } from '@mtaio/core/engine'
+import { internalsOf, scopes } from '@mtaio/core/engine'
 import { withCache } from '@mtaio/decorators'
 import type { SharedCache } from '@mtaio/distributed'
 import { describe, expect, it, vi } from 'vitest'
@@ -320,13 +320,13 @@ const LASTING_SCENARIOS: Record<string, Scenario> = {
 
 /** Checks that nothing retains an idle tenant's state. That also shows that `collect` works. */
 async function expectFreed({ open, collect }: Tenant): Promise<void> {
-  const state = findNamespace(open())
+  const state = internalsOf(open()).namespace
   await open().clear()
   await eventually(async () => {
     // A nested namespace is freed first, and its parent in the next round.
     await collect()
     await collect()
-    expect(findNamespace(open()) === state, 'is the same state').toBe(false)
+    expect(internalsOf(open()).namespace === state, 'is the same state').toBe(false)
   })
 }
 

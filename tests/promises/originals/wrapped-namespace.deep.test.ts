@@ -13,14 +13,14 @@ import { requireRedis, startRedisServer } from '#kit/servers/redis-server.js'
 const PATIENT = { operationTimeout: 20 }
 
 describe.runIf(requireRedis()).each(['drops', 'refuses'])(
-  'with a cache wrapper whose namespace() %s its options argument',
+  'with a proxy whose namespace() %s its options argument',
   (way) => {
     function wrap(cache: Cache): Cache {
       const namespace = (name: string, options?: object): Cache => {
         if (options && way === 'refuses') throw new TypeError('unknown options')
         return cache.namespace(`tenant-${name}`)
       }
-      return { namespace } as Cache
+      return new Proxy(cache, { get: (target, name) => (name === 'namespace' ? namespace : Reflect.get(target, name)) })
     }
 
     it('a session keeps its old value when a full server rejects an update', async () => {

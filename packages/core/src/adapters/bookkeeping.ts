@@ -1,7 +1,7 @@
 /** Storage for the metadata that adapters use to track invalidations. */
+
 import type { Cache } from '../cache.js'
-import { isLocal } from '../interop/description.js'
-import { findNamespace } from '../interop/namespaces.js'
+import { internalsOf } from '../interop/internals.js'
 import { TTLCache } from '../local/ttl-cache.js'
 import { claimed } from './namespace.js'
 
@@ -18,8 +18,8 @@ const companions = new WeakMap<object, Cache>()
  * cache. Otherwise, it would displace entries, and most eviction policies would drop a new record immediately.
  */
 export function bookkeepingFor<T>(cache: Cache, name: string): Cache<T> {
-  if (!isLocal(cache)) return claimed(cache.namespace<T>(name))
-  const owner = findNamespace(cache) ?? cache.sync
+  const { kind, namespace: owner } = internalsOf(cache)
+  if (kind === 'shared') return claimed(cache.namespace<T>(name))
   const companion = companions.get(owner) ?? new TTLCache({ maxSize: MAX_LOCAL_RECORDS })
   companions.set(owner, companion)
   return companion.namespace<T>(name)

@@ -1,10 +1,11 @@
 /** Namespace and TTL helpers that the adapters share. */
+
 import { CacheConfigError } from '@mtaio/exceptions'
 import type { Cache, SetOptions } from '../cache.js'
 import { quoted } from '../input/display.js'
 import { invalid } from '../input/invalid.js'
 import { checkKnownOptions, type Listed } from '../input/option-checks.js'
-import { findNamespace } from '../interop/namespaces.js'
+import { internalsOf } from '../interop/internals.js'
 import { openOriginals } from '../interop/originals.js'
 
 /**
@@ -35,13 +36,13 @@ export function originalsFor<T, Given extends object, Known extends string>(
 
 /** Marks an adapter's namespace, so that clearing it doesn't warn about a `withCache` prefix with the same name. */
 export function claimed<T>(handle: Cache<T>): Cache<T> {
-  const namespace = findNamespace(handle)
-  if (namespace) namespace.isClaimed = true
+  internalsOf(handle).namespace.isClaimed = true
   return handle
 }
 
 function checkArguments(cache: Cache, name: string, options: object, known: readonly string[]): void {
   if (typeof cache?.namespace !== 'function') throw invalid('cache', 'a TTLCache or another cache', cache)
+  internalsOf(cache, `the ${name} store`)
   if (known.length === 0 && Object.keys(options ?? {}).length > 0) {
     throw new CacheConfigError(
       `the ${name} store has no options: pass ${quoted(options)} to its library or to the cache`,

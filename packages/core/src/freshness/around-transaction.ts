@@ -8,13 +8,14 @@
  * Invalidations are therefore deferred until the transaction ends. Values that the transaction loads may be rolled
  * back, so they're never cached or shared with other callers.
  */
+
 import { CacheConfigError } from '@mtaio/exceptions'
 import { andThen, started } from '../async/maybe-promise.js'
 import { scopes } from '../async/scope.js'
 import type { Cache, SyncCache } from '../cache.js'
 import { neededFunction } from '../input/checks.js'
 import { isPromise } from '../input/predicates.js'
-import { namespaceOf } from '../interop/namespaces.js'
+import { internalsOf } from '../interop/internals.js'
 import { TransactionScope } from './transaction-scope.js'
 
 /**
@@ -61,7 +62,7 @@ export function aroundTransaction(cache: object, transaction: () => unknown): un
 }
 
 function runTransaction(cache: object, transaction: () => unknown): unknown {
-  const namespace = namespaceOf(cache, 'aroundTransaction')
+  const { namespace } = internalsOf(cache, 'aroundTransaction')
   neededFunction(transaction, 'the second argument of aroundTransaction')
   if (!scopes.follow?.()) {
     throw new CacheConfigError(

@@ -1,8 +1,10 @@
 /** Tests lock fairness, retries, and their cost with fake timers. tests/promises/originals covers real stores. */
 import { CacheConnectionError } from '@mtaio/exceptions'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
+import { asShared } from '#kit/clients/as-shared.js'
 import { holdLock } from '../../test-support/hold-lock.js'
 import type { Cache, Transaction } from '../cache.js'
+import { INTERNALS, internalsOf } from '../interop/internals.js'
 import { TTLCache } from '../local/ttl-cache.js'
 import { withLock } from './with-lock.js'
 
@@ -16,17 +18,19 @@ interface Link {
 function clientOf(store: Cache): Cache & Link {
   const namespace = (name: string): object => {
     client.openHandles++
-    return {
+    return asShared(own, {
       async transaction(body: (txn: Transaction<unknown>) => unknown): Promise<unknown> {
         client.transactions++
         if (client.isDown) throw new CacheConnectionError('down')
         return store.namespace(name).transaction(body)
       },
       close: () => client.openHandles--,
-    }
+    })
   }
   const client = { namespace, isDown: false, transactions: 0, openHandles: 0 }
-  return client as Cache & Link
+  // Clients with the same namespace state would share their wait queues.
+  const own = new TTLCache()
+  return Object.assign(client, { [INTERNALS]: internalsOf(asShared(own)) }) as unknown as Cache & Link
 }
 
 const sleep = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms))

@@ -2,11 +2,12 @@
  * `cacheQueries`: a caching client for a second pool, invalidated by a `followPostgres` follower. See `README.md` for
  * the query lifecycle.
  */
+
 import { CacheConfigError } from '@mtaio/exceptions'
 import type { Follower } from '../cdc/follow.js'
 import type { FollowedTables } from '../cdc/tables.js'
 import { checkOptions } from '../input/option-checks.js'
-import { namespaceOf } from '../interop/namespaces.js'
+import { internalsOf } from '../interop/internals.js'
 import { accessOf, type FollowerAccess } from '../postgres/access.js'
 import { CacheabilityAnalyzer } from './cacheability-analyzer.js'
 import { checkDriver, clientClassOf, type PgModule } from './driver.js'
@@ -83,7 +84,7 @@ export function cacheQueries<Tables extends FollowedTables, Pg extends PgModule>
 function databaseStateOf(access: FollowerAccess): DatabaseState {
   const known = databaseByFollower.get(access)
   if (known !== undefined) return known
-  const problems = new Problems(namespaceOf(access.cache, 'cacheQueries'))
+  const problems = new Problems(internalsOf(access.cache, 'cacheQueries').namespace)
   const follower = new TimedFollower(access, problems)
   const database = { problems, follower, analyzer: new CacheabilityAnalyzer(access.queries, follower, problems) }
   databaseByFollower.set(access, database)

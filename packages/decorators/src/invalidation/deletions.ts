@@ -3,7 +3,7 @@
  * a stale result.
  */
 import type { Cache } from '@mtaio/core'
-import { findNamespace, IGNORES_RESULT, scopes } from '@mtaio/core/engine'
+import { IGNORES_RESULT, internalsOf, scopes } from '@mtaio/core/engine'
 
 /**
  * Runs all steps concurrently, so that during an outage, each is queued for retry without waiting for another to time
@@ -19,7 +19,7 @@ export async function takeAllSteps(steps: readonly (() => unknown)[]): Promise<v
 
 /** Whether the caller is inside `aroundTransaction`, which turns every cache write into a delete. */
 export function isInTransaction(cache: Cache): boolean {
-  const namespace = scopes.transactions > 0 ? findNamespace(cache) : undefined
+  const namespace = scopes.transactions > 0 ? internalsOf(cache).namespace : undefined
   return namespace !== undefined && scopes.transactionOver?.(namespace) !== undefined
 }
 

@@ -1,6 +1,6 @@
 /** Warns about invalidations that probably miss the memoized results that they're meant to remove. */
 import type { Cache } from '@mtaio/core'
-import { findNamespace, warn } from '@mtaio/core/engine'
+import { internalsOf, warn } from '@mtaio/core/engine'
 import { withoutSignals } from '../keys/call.js'
 import { destructuredFieldsOf } from '../keys/function-source.js'
 import type { Aspect } from '../keys/recent-keys.js'
@@ -33,7 +33,7 @@ const seenByReader = new WeakMap<Decorated, SeenArguments>()
 
 /** Makes `cache.namespace(name).clear()` warn if that namespace is unused and `name` is one of the key prefixes. */
 export function watchClears(cache: Cache, prefixes: ReadonlyMap<string, unknown>): void {
-  const namespace = findNamespace(cache)
+  const namespace = internalsOf(cache).namespace
   if (!namespace) return
   namespace.isClaimed = true
   namespace.onUnusedCleared = (name) => {

@@ -4,11 +4,11 @@
  * in core's `part-tags.ts`.
  */
 import type { Cache } from '@mtaio/core'
-import { findNamespace, scopes, tagsOfPart } from '@mtaio/core/engine'
+import { internalsOf, scopes, tagsOfPart } from '@mtaio/core/engine'
 import { takeAllSteps } from './deletions.js'
 
 export function inheritsTags(cache: Cache): boolean {
-  return scopes.inheritsTags && findNamespace(cache)?.shared.inheritsTags === true
+  return scopes.inheritsTags && internalsOf(cache).namespace?.shared.inheritsTags === true
 }
 
 /**
@@ -16,7 +16,7 @@ export function inheritsTags(cache: Cache): boolean {
  */
 export function followResult(cache: Cache, key: string): void {
   const parent = scopes.load
-  const namespace = parent && findNamespace(cache)
+  const namespace = parent && internalsOf(cache).namespace
   if (namespace?.shared.inheritsTags) parent?.usePart(namespace, tagsOfPart(key))
 }
 
@@ -47,5 +47,5 @@ export function thenRemoveParents<R>(
  * that case, the invalidation is queued and the error is reported.
  */
 export async function removeParentsQuietly(cache: Cache, tags: readonly string[]): Promise<void> {
-  await cache.deleteByTag(tags).catch((error: unknown) => findNamespace(cache)?.reportError(error))
+  await cache.deleteByTag(tags).catch((error: unknown) => internalsOf(cache).namespace?.reportError(error))
 }

@@ -3,7 +3,7 @@
  * find their options.
  */
 import type { Cache } from '@mtaio/core'
-import { findNamespace } from '@mtaio/core/engine'
+import { internalsOf } from '@mtaio/core/engine'
 import { membersAt } from '../names/members.js'
 import { identityOf } from '../names/registry.js'
 import type { Decorated } from '../wrapper/decorated.js'
@@ -60,7 +60,7 @@ export function addReader(cache: Cache, namespace: string, reader: Decorated): v
   const namespaces = addTo(identityOf(cache), namespace, reader)
   if (!namespaces) return
   watchClears(cache, namespaces)
-  const whole = typeof reader.source === 'function' && findNamespace(cache)?.shared
+  const whole = typeof reader.source === 'function' && internalsOf(cache).namespace?.shared
   if (whole) addTo(whole, namespace, reader)
 }
 
@@ -103,7 +103,7 @@ export function readersOf(writer: Decorated, { cache, self }: Write, earlier?: R
   for (const { reader, calledOn } of classReadersOf(self, namespace!)) {
     addIfUsing(reader, calledOn === self ? self : UNKNOWN_INSTANCE)
   }
-  const ofOtherTenants = registeredWith(findNamespace(cache)?.shared, writer)
+  const ofOtherTenants = registeredWith(internalsOf(cache).namespace?.shared, writer)
   const defined = (callbackReaders.get(namespace!) ?? []).map((reference) => reference.deref())
   for (const reader of new Set([...ofOtherTenants, ...defined])) addIfUsing(reader, UNKNOWN_INSTANCE)
   if (known.size > 0) return { all: [...known], isGuess: false }

@@ -3,7 +3,7 @@
  * the code: its build if the name is minified (`fingerprint.ts`), and its origin if the cache is shared (`origin.ts`).
  */
 import type { Cache } from '@mtaio/core'
-import { isLocal, ORIGIN_MARK } from '@mtaio/core/engine'
+import { internalsOf, ORIGIN_MARK } from '@mtaio/core/engine'
 import { unwrapped } from '../keys/call.js'
 import { Build, hasMinifiedName } from './fingerprint.js'
 import type { Subject } from './members.js'
@@ -49,7 +49,7 @@ export class CodeIdentity {
    * caches, where names are unique, and for an explicit `namespace`, which is meant to be shared.
    */
   #originIn(cache: Cache, inNamespace: readonly object[]): string {
-    if (this.#subject.options.namespace !== undefined || isLocal(cache)) return ''
+    if (this.#subject.options.namespace !== undefined || internalsOf(cache).kind === 'local') return ''
     const home = inNamespace.find((named) => named !== this.#subject.original) ?? unwrapped(this.#subject.original)
     let origin = this.#origins.get(home)
     if (origin === undefined) {

@@ -13,7 +13,7 @@
  * can't collide with the base class's keys, because arguments are never encoded as `#` followed by a name.
  */
 import type { Cache } from '@mtaio/core'
-import { isLocal } from '@mtaio/core/engine'
+import { internalsOf } from '@mtaio/core/engine'
 import { CacheConfigError } from '@mtaio/exceptions'
 import { declareIn, findOwner, homeOf, isUsedAbove, type Subject } from './members.js'
 import { labelOf } from './registry.js'
@@ -50,7 +50,7 @@ function namingOfMember(subject: Subject, cache: Cache, self: unknown): Naming {
   declareIn(subject, self)
   const { member, original, owner } = subject
   const { namespace } = subject.options
-  if (owner === undefined && (namespace !== undefined || !isLocal(cache))) {
+  if (owner === undefined && (namespace !== undefined || internalsOf(cache).kind === 'shared')) {
     throw new CacheConfigError(
       `other decorators hide which class declares ${String(member)}(): put them below the cache decorator`,
     )

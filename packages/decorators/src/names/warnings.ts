@@ -1,6 +1,6 @@
 /** Warns when a function needs the `namespace` option, because its name may differ in another build or bundle. */
 import type { Cache } from '@mtaio/core'
-import { isLocal, warn } from '@mtaio/core/engine'
+import { internalsOf, warn } from '@mtaio/core/engine'
 import { nameOf } from '../messages.js'
 import { hasMinifiedName } from './fingerprint.js'
 import type { Subject } from './members.js'
@@ -15,7 +15,7 @@ export function warnIfMinified(subject: Subject, cache: Cache, self: unknown): v
 
 /** Warns once about a minified name, which only matters if other processes share the cache. */
 export function warnOfMinifiedName(subject: Subject, cache: Cache, consequence: string): void {
-  if (isLocal(cache)) return
+  if (internalsOf(cache).kind === 'local') return
   const text = `the keys of ${nameOf(subject)} have a name that looks minified`
   warn(
     consequence,
@@ -26,7 +26,7 @@ export function warnOfMinifiedName(subject: Subject, cache: Cache, consequence: 
 
 /** Warns once if another bundle may keep this function's results under another prefix in the same local cache. */
 export function warnIfSplit(subject: Subject, cache: Cache, self: unknown): void {
-  if (subject.options.namespace !== undefined || !isLocal(cache)) return
+  if (subject.options.namespace !== undefined || internalsOf(cache).kind === 'shared') return
   if (!namingOf(subject, cache, self).named.some((each) => mayHaveOtherLabel(cache, each))) return
   const text = "`invalidate` and `refresh` may miss another bundle's results in this cache"
   warn(

@@ -4,6 +4,7 @@ import { ManualClock } from '@mtaio/core/testing'
 import fc from 'fast-check'
 import moment from 'moment'
 import { beforeEach, describe, expect, it, vi } from 'vitest'
+import { asShared } from '#kit/clients/as-shared.js'
 import { memoize, withCache } from '../index.js'
 
 const tick = () => new Promise((resolve) => setImmediate(resolve))
@@ -20,7 +21,7 @@ const stored = () => [...local.sync.values()].sort()
 
 /** Calls the loader in a later event loop turn, like a remote cache. */
 const remote = () =>
-  ({ getOrSet: (...args: [string, any]) => tick().then(() => local.getOrSet(...args)) }) as unknown as Cache<any>
+  asShared<any>(local, { getOrSet: (...args: [string, any]) => tick().then(() => local.getOrSet(...args)) })
 
 /** Strips `password`, and counts how often it has been applied to a value. */
 const schema = {

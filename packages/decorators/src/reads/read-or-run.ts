@@ -1,14 +1,6 @@
 /** Runs a memoized function, either as the loader of a `getOrSet` call or without the cache. */
 import type { Cache, GetOrSetOptions, Load } from '@mtaio/core'
-import {
-  describeCache,
-  findNamespace,
-  isPromise,
-  parseValue,
-  scopes,
-  tagsOf,
-  tagsOfChangedParts,
-} from '@mtaio/core/engine'
+import { internalsOf, isPromise, parseValue, scopes, tagsOf, tagsOfChangedParts } from '@mtaio/core/engine'
 import { isInTransaction } from '../invalidation/deletions.js'
 import { noteMiss, warnIfWriteMisses } from '../invalidation/missed-results.js'
 import { followResult, inheritsTags, removeParentsQuietly } from '../invalidation/parent-entries.js'
@@ -44,7 +36,7 @@ export function runUncached(decorated: Decorated, self: unknown, args: unknown[]
   if (outer?.target.shared.inheritsTags) {
     try {
       const cache = decorated.cacheOf(self)
-      const [namespace, key] = [findNamespace(cache), decorated.keyIfAny(cache, self, args)]
+      const [namespace, key] = [internalsOf(cache).namespace, decorated.keyIfAny(cache, self, args)]
       if (key !== undefined) followResult(cache, key)
       if (namespace && options.resultTags) {
         passTagsOn = async (pending) => {
@@ -69,7 +61,7 @@ export function runUncached(decorated: Decorated, self: unknown, args: unknown[]
 }
 
 function schemaOf({ options }: Decorated, cache: Cache | undefined): GetOrSetOptions['schema'] {
-  return (options as GetOrSetOptions).schema ?? (cache && describeCache(cache)?.schema)
+  return (options as GetOrSetOptions).schema ?? (cache && internalsOf(cache).loading.schema)
 }
 
 /** Applies the schema to a result that doesn't pass through `getOrSet`. Callers may rely on it to strip secrets. */

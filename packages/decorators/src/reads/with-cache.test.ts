@@ -1,9 +1,10 @@
 import { getEventListeners } from 'node:events'
 import { PassThrough, Readable } from 'node:stream'
-import { type Cache, dump, restore, TTLCache } from '@mtaio/core'
+import { dump, restore, TTLCache } from '@mtaio/core'
 import { ManualClock } from '@mtaio/core/testing'
 import { CacheConfigError, CacheKeyError, CacheValueError } from '@mtaio/exceptions'
 import { beforeEach, describe, expect, it, vi } from 'vitest'
+import { asShared } from '#kit/clients/as-shared.js'
 import { cachePut, withCache } from '../index.js'
 
 let clock: ManualClock
@@ -245,7 +246,7 @@ describe('a wrapped function', () => {
     const down = { getOrSet: (_key: string, load: (given: object) => unknown) => load(context) }
     const options = { ttl: () => 5, tags: () => ['t'] }
     const cached = withCache(
-      down as unknown as Cache<string | undefined>,
+      asShared(new TTLCache<string | undefined>(), down),
       options,
     )(async function echo(id?: string) {
       return id
@@ -394,7 +395,7 @@ describe('withCache keys', () => {
   })
 
   it('require a unique function name or a namespace in a shared cache', () => {
-    const shared = { getOrSet: () => undefined } as unknown as Cache<unknown>
+    const shared = asShared<unknown>(new TTLCache(), { sync: undefined })
     expect(() => withCache(shared)(async () => 1)).toThrow(/without a name .* pass `namespace`/)
     withCache(shared)(find)
     expect(() => withCache(shared)(async function find() {})).toThrow(/another function or class named 'find'/)

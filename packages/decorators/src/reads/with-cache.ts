@@ -2,8 +2,8 @@
 import type { Cache, GetOrSetOptions, StandardSchema } from '@mtaio/core'
 import {
   checkLoading,
-  describeCache,
-  fastHitsOf,
+  findInternals,
+  internalsOf,
   isPromise,
   quoted,
   scopes,
@@ -131,7 +131,7 @@ export function memoizer(what: string, source: CacheSource<any, any>, options: W
   refuseSyncCache(source)
   checkLoading(others)
   // The loader sets the TTL on a miss, but `refreshAhead` also needs it for entries that `set` or `restore` stored.
-  const refreshes = others.refreshAhead ?? describeCache(source as Cache)?.loading?.refreshAhead
+  const refreshes = others.refreshAhead ?? findInternals(source)?.loading?.refreshAhead
   if (refreshes && typeof ttl !== 'function') (others as GetOrSetOptions).ttl = ttl
   // `getOrSet` is fastest without options.
   const loading = Object.values(others).some((option) => option !== undefined) ? others : undefined
@@ -189,6 +189,13 @@ function call(decorated: Decorated, self: unknown, args: unknown[], loading?: Ge
   if (hit === undefined) return readOrRun(new PinnedCall(decorated, cache, self, args, address, copies), loading)
   if (scopes.inheritsTags) followResult(cache, address.key)
   return hit
+}
+
+/** There's no fast path if a subclass, proxy, or spy replaces `getOrSet`, because the replacement must see every call. */
+function fastHitsOf(cache: Cache) {
+  const internals = internalsOf(cache)
+  if (internals.kind === 'shared' || internals.getOrSet !== cache.getOrSet) return undefined
+  return internals.sync.hasFastHits() ? internals.sync : undefined
 }
 
 /**

@@ -5,6 +5,7 @@
 import {
   checkFunction,
   checkOptions,
+  internalsOf,
   type OptionChecks,
   parseDurationOrZero,
   quoted,
@@ -65,6 +66,7 @@ export function decorator(
   if (typeof source !== 'function' && typeof (source as { getOrSet?: unknown } | null)?.getOrSet !== 'function') {
     throw new CacheConfigError(`${what} needs a cache, or a function that returns one, not ${quoted(source)}`)
   }
+  if (typeof source !== 'function') internalsOf(source, what)
   const known = Object.fromEntries(Object.keys({ ...COMMON, ...further }).map((name) => [name, undefined]))
   checkOptions<Record<string, unknown>>(options, known, CHECKS, what)
   const wrap = (original: AnyFunction, member?: string | symbol) => {

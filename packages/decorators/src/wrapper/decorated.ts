@@ -1,6 +1,6 @@
 /** Represents a decorated function or member. It determines each call's cache, key (`namespace:arguments`), and TTL. */
 import type { Cache, Duration } from '@mtaio/core'
-import { andThen, findNamespace, isPromise, type MaybePromise, quoted, warn } from '@mtaio/core/engine'
+import { andThen, internalsOf, isPromise, type MaybePromise, quoted, warn } from '@mtaio/core/engine'
 import { CacheConfigError, CacheKeyError, CacheValueError } from '@mtaio/exceptions'
 import {
   argumentKey,
@@ -338,7 +338,7 @@ export function unlessUncacheable<R>(cache: Cache, derive: () => R): R | undefin
   } catch (error) {
     const isTooLarge = error instanceof TooLargeError
     if (!isTooLarge && !(error instanceof HiddenStateError)) throw error
-    const namespace = isTooLarge ? findNamespace(cache) : undefined
+    const namespace = isTooLarge ? internalsOf(cache).namespace : undefined
     if (namespace) namespace.reportError(error)
     else
       warn(

@@ -2,6 +2,7 @@
 import { type Cache, TTLCache } from '@mtaio/core'
 import { CacheConfigError } from '@mtaio/exceptions'
 import { beforeEach, describe, expect, it } from 'vitest'
+import { asShared } from '#kit/clients/as-shared.js'
 import { conventions, describeConventions } from '../../test-support/compile.js'
 import * as decorators from '../index.js'
 import { cachedMethod, withCache } from '../index.js'
@@ -23,7 +24,7 @@ beforeEach(() => {
 
 const keys = () => [...cache.sync.keys()].sort()
 /** A cache that `withCache` treats as shared with other processes when it derives names. */
-const shared = () => ({ getOrSet: cache.getOrSet.bind(cache) }) as unknown as Cache<unknown>
+const shared = () => asShared(cache, { sync: undefined })
 
 describeConventions(({ run, isLegacy }) => {
   const load = <R extends Record<string, Class>>(source: string, names = {}) =>

@@ -1,6 +1,7 @@
 /** `cachePut` and `cacheEvict` in class hierarchies, where a writer's key prefix can differ from its reader's. */
-import { type Cache, TTLCache } from '@mtaio/core'
+import { TTLCache } from '@mtaio/core'
 import { beforeEach, describe, expect, it, vi } from 'vitest'
+import { asShared } from '#kit/clients/as-shared.js'
 import { describeConventions } from '../../test-support/compile.js'
 import * as decorators from '../index.js'
 
@@ -116,7 +117,7 @@ describeConventions(({ run }) => {
   })
 
   it("still writes if the class's static reader can't use a shared cache, because the class has no name", async () => {
-    const shared = { getOrSet: cache.getOrSet.bind(cache), delete: cache.delete.bind(cache) } as unknown as Cache
+    const shared = asShared(cache, { sync: undefined })
     const { writer } = start(
       `class Model { ${find(undefined, 'static')} }
        class User extends Model { ${writers()} }

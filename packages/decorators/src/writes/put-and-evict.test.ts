@@ -1,7 +1,8 @@
-import { type Cache, TTLCache } from '@mtaio/core'
+import { TTLCache } from '@mtaio/core'
 import { ManualClock } from '@mtaio/core/testing'
 import { CacheConfigError, CacheConnectionError, CacheKeyError } from '@mtaio/exceptions'
 import { beforeEach, describe, expect, it, vi } from 'vitest'
+import { asShared } from '#kit/clients/as-shared.js'
 import { cacheEvict, cachePut, withCache } from '../index.js'
 
 interface User {
@@ -94,7 +95,7 @@ describe('cachePut', () => {
 
   it('rejects when the cache write fails', async () => {
     const down = { getOrSet() {}, set: () => Promise.reject(new CacheConnectionError('down')) }
-    const save = cachePut(down as unknown as Cache<User>, options)(async (given: User) => given)
+    const save = cachePut(asShared(new TTLCache<User>(), down), options)(async (given: User) => given)
     await expect(save(user('1'))).rejects.toThrow(CacheConnectionError)
   })
 
@@ -442,23 +443,4 @@ it.each([true, false])('cachePut and cacheEvict await an asynchronous `when` (re
   await cachePut(cache, options)(async (given: User) => given)(user('7', 'new'))
   await cacheEvict(cache, options)(async (given: User) => given)(user('8'))
   expect([...cache.sync.values()].map(({ name }) => name)).toEqual(isUsed ? ['new'] : ['old', 'old'])
-})
-
-describe('with a deep mock of the cache, whose unknown properties are all functions', () => {
-  const deepMock = (own: object): any =>
-    new Proxy(
-      Object.assign(() => {}, own),
-      { get: (target, name) => (name in target || name === 'then' ? Reflect.get(target, name) : deepMock({})) },
-    )
-
-  it.each([
-    ['nothing', () => undefined],
-    ['null', () => null],
-    ['another mock', () => deepMock({})],
-  ])('cachePut stores its result without a TTL if getEntry returns %s', async (_, getEntry) => {
-    const set = vi.fn()
-    const mock = deepMock({ set, getEntry })
-    await cachePut(() => mock, { namespace: 'mocked', key: (id: string) => id })(async (id: string) => id)('a')
-    expect(set).toHaveBeenCalledWith('mocked:a', 'a', expect.objectContaining({ ttl: undefined, tags: [] }))
-  })
 })

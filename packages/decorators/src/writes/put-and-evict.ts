@@ -1,12 +1,5 @@
 /** `cachePut` and `cacheEvict` wrap functions that write data, to keep memoized results up to date. */
-import {
-  describeCache,
-  findNamespace,
-  isPromise,
-  tagsOf,
-  tagsOfChangedParts,
-  tagsOfRemovedParts,
-} from '@mtaio/core/engine'
+import { internalsOf, isPromise, tagsOf, tagsOfChangedParts, tagsOfRemovedParts } from '@mtaio/core/engine'
 import { CacheConfigError, CacheConnectionError, CacheKeyError } from '@mtaio/exceptions'
 import { deletionsOf, isInTransaction, takeAllSteps } from '../invalidation/deletions.js'
 import { warnIfEvictionMisses, warnIfPutMisses, warnIfTypesDiffer } from '../invalidation/missed-results.js'
@@ -117,7 +110,7 @@ async function put(decorated: Decorated, self: unknown, args: unknown[]): Promis
     } catch (error) {
       // After a failed `set`, mtaio's shared caches delete the previous value themselves. Don't delete it again,
       // because a delete writes a tombstone, and the server may be out of memory.
-      if (error instanceof CacheConnectionError && findNamespace(cache) !== undefined) settledKey = key
+      if (error instanceof CacheConnectionError && internalsOf(cache).namespace !== undefined) settledKey = key
       throwWithoutArguments(error, key)
     }
   }
@@ -125,7 +118,7 @@ async function put(decorated: Decorated, self: unknown, args: unknown[]): Promis
   const stored = store()
   const [{ status }] = await Promise.allSettled([stored])
   // The exception is a failed write to an `originals` namespace, whose entries can't be reloaded.
-  if (status === 'rejected' && describeCache(cache)?.isOriginal === true) settledKey ??= ownKey
+  if (status === 'rejected' && internalsOf(cache).isOriginal === true) settledKey ??= ownKey
   const changed = withReaderKeys(decorated, { cache, self }, [...outdated])
   const others = changed.filter((key) => key !== settledKey)
   const change = takeAllSteps([() => stored, ...deletionsOf(cache, others)])

@@ -1,8 +1,8 @@
 /** Chooses the tags, TTL, and stale windows of a `cachePut` result, so that they match those that its readers give it. */
 import type { Cache, CacheEntry, Duration, LoadingOptions } from '@mtaio/core'
 import {
-  describeCache,
-  FOREVER,
+  HANDLE_TTL,
+  internalsOf,
   PART_TAGS,
   parseDuration,
   STALE_WINDOWS,
@@ -101,7 +101,10 @@ export async function putOptionsOf(
 }
 
 function isBelowDefaultTtl(ttl: Duration | undefined, cache: Cache): boolean {
-  return ttl !== undefined && parseDuration(ttl, 'ttl') < (describeCache(cache)?.defaultTtl ?? FOREVER)
+  return (
+    ttl !== undefined &&
+    parseDuration(ttl, 'ttl') < (internalsOf(cache).loading[HANDLE_TTL] ?? internalsOf(cache).namespace.defaultTtl)
+  )
 }
 
 /** Returns the defaults of a reader's own namespace handle, which may have a shorter TTL than the writer's. */
@@ -122,7 +125,7 @@ function assumedDefaultsOf(cache: Cache): LoadingOptions {
 
 /** Returns the defaults that loads get from the cache's `loading` option, which `set` ignores. */
 function defaultsOfCache(cache: Cache): LoadingOptions {
-  const loading = describeCache(cache)?.loading
+  const loading = internalsOf(cache).loading
   // A custom cache has no description, and a deep mock returns a function for every property.
   if (!loading || typeof loading !== 'object') return { tags: [] }
   const [ttl, sliding, refreshAhead] = [loading.ttl, loading.sliding, loading.refreshAhead].map((ms) =>

@@ -1,0 +1,133 @@
+/** The one interface through which decorators, locks, adapters, and followers reach inside a cache. */
+import { CacheConfigError } from '@mtaio/exceptions'
+import type { Cache, Duration } from '../cache.js'
+import type { CacheNamespace } from '../loading/load-target.js'
+import type { CheckedLoading } from '../loading/options.js'
+
+/**
+ * The name of the getter that returns `CacheInternals`. It's registered, because a process may load both the ESM and
+ * CommonJS builds. Raise the number when the interface changes, so that another release's cache is refused.
+ */
+export const INTERNALS: unique symbol = /* @__PURE__ */ Symbol.for('@mtaio/internals/1')
+
+/** Describes a cache handle at the time of the lookup. */
+export type CacheInternals = LocalInternals | SharedInternals
+
+interface CommonInternals {
+  /** The state that all handles of the namespace share. */
+  readonly namespace: CacheNamespace<unknown>
+  /** Whether this handle or its cache is closed. */
+  readonly isClosed: boolean
+  /** Whether the handle holds data that can't be reloaded (`originals: true`). */
+  readonly isOriginal: boolean
+  /** The defaults of this handle's `getOrSet`. */
+  readonly loading: CheckedLoading
+}
+
+/** The internals of a cache whose entries exist only in this process's memory. */
+export interface LocalInternals extends CommonInternals {
+  readonly kind: 'local'
+  /** The cache's own `getOrSet`, which shows whether a subclass, proxy, or spy has replaced it. */
+  readonly getOrSet: unknown
+  /** The cache's `sync` API. */
+  readonly sync: FastHits
+}
+
+/** A fast hit is a cache hit that needs only the read: no refresh, hook, schema, or `verifyHits` check. */
+export interface FastHits {
+  /**
+   * Whether `fastHit` can be used right now, assuming that the caller's options affect only misses. It's `false` inside
+   * a database transaction.
+   */
+  hasFastHits(): boolean
+  /**
+   * Returns a cached value and counts the hit. A miss isn't counted, because the caller follows it with a normal read.
+   */
+  fastHit(key: string, fingerprint?: string): unknown
+}
+
+/** The internals of a cache in Redis, SQLite, or a custom store. */
+export interface SharedInternals extends CommonInternals {
+  readonly kind: 'shared'
+  /** The namespace's whole state, whose type only `@mtaio/distributed` knows. */
+  readonly state: object
+  readonly hasNearCache: boolean
+  /** The `signal` that was passed to `cache.with`, if any. */
+  readonly signal: AbortSignal | undefined
+  /** The `timeout` that was passed to `cache.with`, if any, converted to milliseconds. */
+  readonly timeout: number | undefined
+  /** Returns a view of the handle with `originals: true`. */
+  asOriginals<T>(): Cache<T>
+  updates<T>(): AtomicUpdates<T>
+}
+
+/** Changes an entry without recreating it if it was deleted. Sessions and change data capture cursors use this. */
+export interface AtomicUpdates<T> {
+  /**
+   * Reads an entry, bypassing the near cache.
+   *
+   * @param isUse - Whether the read counts as an access, as `get` does.
+   */
+  readRenewable(key: string, isUse: boolean): Promise<RenewableRead<T> | undefined>
+  /**
+   * Replaces a value with the result of `change`, which runs again after a conflict. Queued calls for the same key are
+   * combined into one read and one write.
+   *
+   * @param renewable - An earlier read of the key, which can save a round trip. `change` may then take effect twice.
+   */
+  replace(
+    key: string,
+    change: (stored: T) => T,
+    ttl?: Duration,
+    renewable?: RenewableRead<T>,
+  ): Promise<RenewableRead<T> | undefined>
+  /**
+   * Renews an entry if its current value passes `test`, and returns whether it did.
+   *
+   * @param renewable - An earlier read of the key from this cache, which can save a round trip.
+   */
+  touchIf(key: string, test: (stored: T) => boolean, ttl?: Duration, renewable?: RenewableRead<T>): Promise<boolean>
+}
+
+/** A snapshot of an entry that was just read or written, which can renew the TTL without reading it again. */
+export interface RenewableRead<T> {
+  readonly value: T
+  /** The entry's remaining TTL when the snapshot was taken, in seconds. */
+  readonly ttl: number
+  /** Like `cache.touch` with a positive TTL, but only rereads the entry if it has changed since the snapshot. */
+  touch(ttl: Duration | undefined): Promise<boolean>
+}
+
+/** Returns the internals of an mtaio cache, namespace, or `sync` API, or `undefined` for any other value. */
+export function findInternals(value: unknown): CacheInternals | undefined {
+  const internals = (value as { readonly [INTERNALS]?: CacheInternals } | null | undefined)?.[INTERNALS]
+  // A deep mock has every property, so check a value too.
+  return internals?.kind === 'local' || internals?.kind === 'shared' ? internals : undefined
+}
+
+/**
+ * Returns the internals of an mtaio cache, namespace, or `sync` API.
+ *
+ * @param caller - The function name to show in the error message.
+ * @throws `CacheConfigError` for any other value. An object that forwards a cache's methods would lose guarantees, such
+ *   as those of `inheritTags` and `originals`.
+ */
+export function internalsOf(cache: unknown, caller = 'this function'): CacheInternals {
+  const internals = findInternals(cache)
+  if (internals) return internals
+  // Leave the argument out of the message, because it could be a URL that contains a password.
+  throw new CacheConfigError(
+    `${caller} needs an mtaio cache or one of its namespaces. Instead of a mock or an object that forwards a cache's ` +
+      'methods, pass a TTLCache, a subclass, or a Proxy. All @mtaio packages must have the same version',
+  )
+}
+
+/** Whether `cache` is a local cache's `sync` API, whose methods don't return promises. */
+export function isSyncApi(cache: unknown, internals: CacheInternals): boolean {
+  return internals.kind === 'local' && internals.sync === cache
+}
+
+/** Whether a cache's entries exist only in this process's memory. */
+export function isLocal(cache: Cache): boolean {
+  return internalsOf(cache).kind === 'local'
+}

@@ -1,0 +1,16 @@
+/** Lets a test stand in for a shared cache, without a store. */
+import type { Cache } from '@mtaio/core'
+import { INTERNALS, internalsOf } from '@mtaio/core/engine'
+
+/** Returns a proxy of a local cache that claims to be shared, and whose `overrides` replace the cache's members. */
+export function asShared<T>(cache: Cache<T>, overrides: object = {}): Cache<T> {
+  const proxy: Cache<T> = new Proxy(cache, {
+    get(target, name) {
+      if (name === INTERNALS) return { ...internalsOf(target), kind: 'shared', asOriginals: () => proxy }
+      if (Object.hasOwn(overrides, name)) return Reflect.get(overrides, name)
+      const member: unknown = Reflect.get(target, name)
+      return typeof member === 'function' ? member.bind(target) : member
+    },
+  })
+  return proxy
+}
