@@ -58,7 +58,7 @@ export const CONTENDERS: Readonly<Record<string, Contender>> = {
   [REFERENCE]: lruCache(
     'asynchronous `get` by an `async` function around it, `getOrSet` by `fetch`, expiry by `ttlAutopurge`',
   ),
-  [EXACT_REFERENCE]: lruCache('`ttlResolution: 0`: each hit reads the clock, as an awaited hit of mtaio does', {
+  [EXACT_REFERENCE]: lruCache('`ttlResolution: 0`: each hit reads the clock, as in mtaio', {
     ttlResolution: 0,
   }),
   '@isaacs/ttlcache': {

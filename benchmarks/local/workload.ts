@@ -23,7 +23,6 @@ export const WORKLOADS: Readonly<Record<string, Workload>> = {
   'keys of five forms': { ...DEFAULT_WORKLOAD, keys: 'mixed' },
   'long URLs as keys': { ...DEFAULT_WORKLOAD, keys: 'url' },
   'SQL as keys': { ...DEFAULT_WORKLOAD, keys: 'sql' },
-  // mtaio's writes read the exact clock for TTLs under a minute. Its hits do so within ten seconds of expiry.
   'TTL of 30 s': { ...DEFAULT_WORKLOAD, ttlSeconds: 30 },
   'TTL of 5 s': { ...DEFAULT_WORKLOAD, ttlSeconds: 5 },
 }

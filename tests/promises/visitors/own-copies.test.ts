@@ -77,6 +77,7 @@ class History {
     const file = backend === 'SQLite' ? new SharedFile({} as Scenario, testbed.time, this.#random) : undefined
     const { clock } = new Process(testbed.time)
     const memory = backend === 'memory' ? createCache('memory:', { ...settings, clock }) : undefined
+    memory?.on('error', () => {})
     const open = (name: string) =>
       memory ?? ((file?.start(name, settings) ?? testbed.client(name, settings)).cache as Cache<any>)
     const caches = [open('first'), open('second')] as const
