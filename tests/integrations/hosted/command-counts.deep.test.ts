@@ -41,25 +41,6 @@ describe.runIf(requireRedis())("a process's first cache operation", () => {
     await cache.close()
     expect(log.commands.length, log.commands.map(([name]) => name).join(' ')).toBeLessThanOrEqual(12)
   })
-
-  it('resumes the format detection scan of a million unrelated keys where the last process stopped', async () => {
-    const server = await startRedisServer()
-    await addForeignKeys(server, 1_000_000)
-    const log = await logCommands(server)
-    const runProcess = async () => {
-      // With a frozen clock, each process scans only its first 100,000 keys and doesn't continue in the background.
-      const cache = openCache([log], { ...PATIENT, clock: new ManualClock() })
-      await cache.get('key')
-      await cache.close()
-    }
-    let processes = 0
-    for (; processes < 20 && !(await stateOn(server)).startsWith('current'); processes++) await runProcess()
-    expect(processes).toBeLessThanOrEqual(11)
-    expect(log.count('SCAN')).toBeLessThan(420)
-    log.commands.length = 0
-    await runProcess()
-    expect([log.count('SCAN'), log.commands.length <= 12]).toEqual([0, true])
-  }, 120_000)
 })
 
 describe.runIf(requireRedis())('on a Redis that holds many keys of other applications', () => {

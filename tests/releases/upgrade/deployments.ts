@@ -1,15 +1,14 @@
-/** Servers shared by clients of an old release and current clients. */
-import { CacheNode, DistributedCache } from '@mtaio/distributed'
+/** Real servers, on which an old release stores data for the current one to migrate. */
+import { DistributedCache } from '@mtaio/distributed'
 import { Cluster, Redis } from 'ioredis'
 import { afterAll, beforeAll, type TestContext } from 'vitest'
 import { requireRedis, startRedisServer } from '#kit/servers/redis-server.js'
 import { startRedisCluster } from '#kit/servers/redis-topologies.js'
 import { oldBuild } from '../old-build.js'
 
-export type Kind = 'one server' | 'replicas' | 'a Redis Cluster' | 'embedded nodes' | 'old embedded nodes'
+export type Kind = 'one server' | 'replicas' | 'a Redis Cluster'
 
-/** Releases, keyed by the storage format that they write. */
-export const RELEASES = { 0: '0.1', 1: '0.2' } as const
+type Release = '0.1' | '0.2' | '1.19.4'
 
 export interface Deployment {
   kind: Kind
@@ -32,7 +31,7 @@ export function deploy(kind: Kind): Deployment {
   let running: { stop(): Promise<void> }[] = []
   beforeAll(async () => {
     if (!requireRedis()) return
-    await Promise.all(Object.values(RELEASES).map(oldBuild))
+    await Promise.all((['0.1', '0.2', '1.19.4'] as const).map(oldBuild))
     if (deployment.isCluster) {
       const cluster = await startRedisCluster({ replicas: false })
       const ports = cluster.masters.map(({ port }) => port)
@@ -42,9 +41,7 @@ export function deploy(kind: Kind): Deployment {
       deployment.servers = ports.map(plain)
       return
     }
-    const started = await Promise.all(
-      Array.from({ length: kind === 'one server' ? 1 : 3 }, (_, i) => startNode(kind, i)),
-    )
+    const started = await Promise.all(Array.from({ length: kind === 'one server' ? 1 : 3 }, () => startRedisServer()))
     running = started
     deployment.nodes = started.map(({ port }) => `${HOST}:${port}`)
     deployment.raw = deployment.servers = started.map(({ port }) => plain(port))
@@ -54,16 +51,6 @@ export function deploy(kind: Kind): Deployment {
     await Promise.all(running.map((each) => each.stop()))
   })
   return deployment
-}
-
-async function startNode(kind: Kind, index: number): Promise<{ port: number; stop(): Promise<void> }> {
-  if (!kind.endsWith('embedded nodes')) return startRedisServer()
-  // In a deployment of old embedded servers, the first server is already upgraded.
-  const Node =
-    kind === 'embedded nodes' || index === 0 ? CacheNode : (await oldBuild(RELEASES[1])).distributed.CacheNode
-  const node = new Node({ port: 0 })
-  await node.start()
-  return node
 }
 
 /** A cache of one test. Its clients are closed with the test. */
@@ -82,18 +69,21 @@ export class Site {
     return cache
   }
 
-  /** A client of the release that wrote this format. */
-  async old(options: object = {}, format: 0 | 1 = 1): Promise<any> {
-    const { distributed } = await oldBuild(RELEASES[format])
+  /** A client of an earlier release. */
+  async old(options: object = {}, release: Release = '0.2'): Promise<any> {
+    const { distributed } = await oldBuild(release)
     const { nodes, raw, isCluster } = this.deployment
-    const cache = new distributed.DistributedCache({ nodes: isCluster ? raw : nodes, ...this.#common(options) })
+    const cache = new distributed.DistributedCache({
+      nodes: isCluster && release !== '1.19.4' ? raw : nodes,
+      ...this.#common(options),
+    })
     this.context.onTestFinished(() => cache[Symbol.asyncDispose]())
     return cache
   }
 
   /** Runs `use` with an old client, then leaves the servers as they would be minutes after that client closed. */
-  async longAgo(use: (old: any) => Promise<unknown>, options: object = {}, format: 0 | 1 = 1): Promise<void> {
-    const old = await this.old(options, format)
+  async longAgo(use: (old: any) => Promise<unknown>, options: object = {}, release: Release = '0.2'): Promise<void> {
+    const old = await this.old(options, release)
     await use(old)
     // The old client's check-in with the servers takes two round trips.
     for (let i = 0; i < 2; i++) await old.get('absent')
@@ -107,6 +97,11 @@ export class Site {
    */
   async drop(...suffixes: string[]): Promise<void> {
     for (const client of this.deployment.raw) for (const suffix of suffixes) await client.del(this.root + suffix)
+  }
+
+  /** Makes 1.x clients write format 1, as they did after meeting old data, and sometimes by mistake. */
+  async setMixed(): Promise<void> {
+    for (const client of this.deployment.raw) await client.set(`${this.root}#//format`, `mixed ${Date.now() + 1000}`)
   }
 
   async state(): Promise<string | undefined> {
@@ -140,13 +135,4 @@ export class Site {
   #common(options: object): object {
     return { namespace: this.root, operationTimeout: 30, defaultTtl: '1h', ...this.options, ...options }
   }
-}
-
-/** A promise and what resolves it. */
-export function gate<T = void>(): { opened: Promise<T>; open(value: T): void } {
-  let open!: (value: T) => void
-  const opened = new Promise<T>((resolve) => {
-    open = resolve
-  })
-  return { opened, open }
 }

@@ -91,12 +91,6 @@ export class Format1Client {
     this.#invalidate(bucketKeyOf(this.space, tag), { deleted: NO_VERSION, at: this.#now })
   }
 
-  deleteByPrefix(prefix: string): void {
-    this.#invalidate(`${this.space.path}//loads`)
-    const keys = this.nodes[0].engine.keys().filter((key) => key.startsWith(this.space.keyOf(prefix)))
-    for (const key of keys) this.delete(this.space.nameOf(key)!)
-  }
-
   clear(): void {
     this.#invalidate(clearedKeysOf(this.space).at(-1)!)
   }

@@ -1,5 +1,4 @@
 /** Direct access to the keys in which simulated servers hold a cache's format. */
-import { type Fault, interceptCommands } from '#kit/simulated/commands.js'
 import type { SimulatedNode } from '#kit/simulated/virtual-time.js'
 
 export const MINUTE = 60_000
@@ -44,12 +43,4 @@ export function formatOn(node: SimulatedNode, name: string): number | undefined 
 /** Returns the keys of all records, timestamps, and registers in format 0 or 1. */
 export function oldKeysOn({ engine }: SimulatedNode): string[] {
   return engine.keys().filter((key) => !key.includes('#') && engine.peek(key)![0] === 1)
-}
-
-/** Makes every scan take `pages` pages, as if other applications' keys filled all but the last. */
-export function crowd(node: SimulatedNode, pages: number): Fault {
-  return interceptCommands(node, /^SCAN \d+ /, ([, cursor, ...options], execute) => {
-    const next = Number(cursor) + 1
-    return next < pages ? [Buffer.from(String(next)), []] : execute(['SCAN', '0', ...options])
-  })
 }

@@ -9,20 +9,10 @@ import { MINUTE, NOPERM } from './servers.js'
 export const ONE_SERVER = { name: 'one server', servers: 1, isSlotted: false }
 export const REPLICAS = { name: 'two replicas', servers: 2, isSlotted: false }
 export const CLUSTER = { name: 'Redis Cluster', servers: 1, isSlotted: true }
-export const TOPOLOGIES = [ONE_SERVER, REPLICAS, CLUSTER]
 
 export type CurrentClient = ClusterCache<unknown>
-type AnyClient = CurrentClient | Format1Client
 
-/** Each removes the entry `{t}key` with the tag `tag`. A simulated cluster only clears a few slots, including this key's. */
-export const INVALIDATIONS = Object.entries<(client: AnyClient) => unknown>({
-  delete: (client) => client.delete('{t}key'),
-  deleteByTag: (client) => client.deleteByTag('tag'),
-  expireByTag: (client) => client.expireByTag('tag'),
-  deleteByPrefix: (client) => client.deleteByPrefix('{t}k'),
-  clear: (client) => client.clear(),
-})
-
+export const NEEDS_MIGRATION = { name: 'CacheConfigError', code: 'NEEDS_MIGRATION' }
 export const TAGGED = { tags: ['tag'] }
 
 export class Upgrade {
@@ -47,7 +37,7 @@ export class Upgrade {
   /** Starts a process that runs the current code. */
   readonly newClient = (settings: Settings = {}): CurrentClient => {
     const { cache, set } = this.testbed.client(`client ${++this.#clients}`, { defaultTtl: '1h', ...settings })
-    // `migrate` asks the transport where to send `INFO` and `CLIENT LIST`.
+    // `migrate` asks the transport where to send `INFO`.
     const describe = async (id: string) => {
       const node = this.testbed.node(id)
       return { kind: node.isSlotted ? 'slotted' : 'server', servers: [{ role: 'master' }] }
@@ -68,12 +58,6 @@ export class Upgrade {
 
   /** Waits until the keys that reveal a running old client have expired. */
   readonly minutesLater = (): Promise<void> => this.sleep(3 * MINUTE)
-
-  /** Reads ten times per second, because only active clients poll the state. */
-  readonly keepReading = async (cache: CurrentClient, ms: number): Promise<void> => {
-    const { time } = this.testbed
-    for (const end = time.now + ms; time.now < end; await this.sleep(100)) await cache.get('absent')
-  }
 
   readonly evict = (...keys: string[]): void => {
     for (const { engine } of this.nodes) engine.execute(['DEL', ...keys])
