@@ -121,15 +121,6 @@ it.each(['READONLY', 'NOPERM'])('a replica that rejects the check with %s can st
   }),
 )
 
-it("an older embedded server without a run ID isn't sent the script that detects restarts", () =>
-  inScenario(TWO_REPLICAS, async ({ testbed, node, newClient }) => {
-    interceptCommands(node, /^INFO/, () => Buffer.from('server_name:mtaio\r\n'))
-    const scripts = recordCommands(node, /^EVAL.*space/)
-    await newClient().start()
-    await testbed.sleep(100)
-    expect(scripts).toEqual([])
-  }))
-
 it("the only server isn't checked, and serves the entries that it restores", () =>
   inScenario(ONE_SERVER, async (scenario) => {
     const checks = recordCommands(scenario.node, /^INFO/)

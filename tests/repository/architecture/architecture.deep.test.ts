@@ -36,7 +36,7 @@ describe('the packages', () => {
     expect(rules.layers(graph)).toEqual([]))
   it('keep sockets out of the shared cache layer', () => expect(rules.seam(graph)).toEqual([]))
   it('inspect the Redis topology in only one place', () => expect(rules.topology(graph)).toEqual([]))
-  it('access legacy formats only through RecordFormat', () => expect(rules.oldFormats(graph)).toEqual([]))
+  it('leave the old record formats to migrate', () => expect(rules.oldFormats(graph)).toEqual([]))
   it('keep pure modules free of clocks, randomness and timers', () => expect(rules.purity(graph)).toEqual([]))
   it('use no runtime-specific APIs in core, policies, and exceptions', () =>
     expect(rules.portability(graph)).toEqual([]))
@@ -148,7 +148,7 @@ describe('the architecture rules', () => {
       ['codec', 'shared-cache'],
       ['store', 'codec'],
       ['redis/per-server', 'redis/replicas'],
-      ['redis/replicas', 'redis/legacy'],
+      ['redis/replicas', 'redis/migrate'],
       ['redis/store', 'embedded'],
     ].map(([lower, upper]): (typeof cases)[number] => [
       `${lower} importing ${upper}`,

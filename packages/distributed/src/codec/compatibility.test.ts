@@ -1,4 +1,4 @@
-/** Format 1 clients and current clients share servers during a deployment, so each must read the other's values. */
+/** `migrate` keeps the payloads of format 1 records as they are, so today's codecs must read them. */
 import fc from 'fast-check'
 import { Packr } from 'msgpackr'
 import { describe, expect, it } from 'vitest'

@@ -61,8 +61,8 @@ function lifetimeOf({ state, ttl = 0, staleFor, sliding }: Explanation): string 
   return parts.join('; ')
 }
 
-function sizeOf({ size = 0, encoding, isCompressed, isEncrypted, format }: Explanation): string {
-  const traits = [encoding, isCompressed && 'compressed', isEncrypted && 'encrypted', format === 1 && 'record format 1']
+function sizeOf({ size = 0, encoding, isCompressed, isEncrypted }: Explanation): string {
+  const traits = [encoding, isCompressed && 'compressed', isEncrypted && 'encrypted']
   return `${formatByteSize(size)} (${traits.filter(Boolean).join(', ')})`
 }
 

@@ -2,8 +2,7 @@
  * Small JSON documents that multiple clients update on one server using compare-and-swap.
  *
  * A document is stored as a tombstone record with the JSON appended, so that it can use the ordinary write script
- * (`APPLY`). That script already compares versions, and stores tombstones even when the server is out of memory. A
- * dedicated script wouldn't work on older embedded servers, which only run scripts that they know.
+ * (`APPLY`). That script already compares versions, and stores tombstones even when the server is out of memory.
  */
 import type { CacheError } from '@mtaio/exceptions'
 import { DELETION, encodeRecord, hasVersion, STAMPS_AT, VERSION_AT } from '../../format/envelope.js'
