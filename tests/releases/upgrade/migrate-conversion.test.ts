@@ -230,9 +230,10 @@ describe('migrate', () => {
     }))
 
   it('removes an expired entry that the server still has', () =>
-    simulate(ONE_SERVER, async ({ node, old, newClient }) => {
+    simulate(ONE_SERVER, async ({ node, old, newClient, sleep }) => {
       old.set('key', 1, { expiresAt: timeOn(node) + 1000 })
       node.engine.execute(['PEXPIRE', 'mtaio:key', String(HOUR)])
+      await sleep(2000)
       expect(await migrate(newClient())).toEqual({ ...NOTHING, removed: 1 })
       expect(oldKeysOn(node)).toEqual([])
     }))
@@ -331,14 +332,11 @@ it('migrate leaves the entries of a cache whose name starts with its own name an
     expect(await neighbor.get('key')).toBe(1)
   }))
 
-it.each([/^MGET.* mtaio:key/, /^EVALSHA.* mtaio:key/])(
-  "migrate doesn't restore an expired format 2 entry that's replaced just before %s",
-  (pattern) =>
-    simulate(ONE_SERVER, async ({ node, old, newClient, runningClient }) => {
-      await (await runningClient()).getOrSet('key', () => 'stale', { ...TAGGED, staleIfError: '1h' })
-      old.expireByTag('tag')
-      before(node, pattern, () => old.set('key', 'fresh'))
-      await migrate(newClient(), { keep: true })
-      expect([await newClient().get('key'), oldKeysOn(node)]).toEqual(['fresh', []])
-    }),
-)
+it("migrate doesn't restore an expired format 2 entry that's replaced just before its write", () =>
+  simulate(ONE_SERVER, async ({ node, old, newClient, runningClient }) => {
+    await (await runningClient()).getOrSet('key', () => 'stale', { ...TAGGED, staleIfError: '1h' })
+    old.expireByTag('tag')
+    before(node, /^EVALSHA.* mtaio:key/, () => old.set('key', 'fresh'))
+    await migrate(newClient(), { keep: true })
+    expect([await newClient().get('key'), oldKeysOn(node)]).toEqual(['fresh', []])
+  }))

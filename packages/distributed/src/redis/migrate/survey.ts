@@ -6,11 +6,11 @@ import { formatKeyOf, KeySpace, parseKey } from '../format/keys.js'
 import { CHECKED, checkedKeyOf, isCurrentState, isOldState } from '../format/old-data.js'
 import type { Version } from '../format/version.js'
 import type { Replica } from '../per-server/replica.js'
-import { readAll, scanServer } from '../replicas/repair/scan.js'
+import { scanServer } from '../replicas/repair/scan.js'
 import { textOf } from '../transport/reply.js'
 import { format0KeysOn } from './cleanup.js'
-import { decodeTimestamp, Origin, originOf, parseTimestampKey } from './format-1-timestamps.js'
-import { recordsUnder } from './pages.js'
+import { Origin, originOf } from './format-1-timestamps.js'
+import { recordsUnder, timestampsAmong } from './pages.js'
 import { type MigrationRun, PAGE } from './run.js'
 
 /** Resolves to whether there's anything to convert, and adds to the run's findings. */
@@ -45,12 +45,8 @@ export async function oldClientTimestamps(
   replica: Replica,
   keys: readonly string[],
 ): Promise<Version[]> {
-  const { replicas } = run
-  const timestampKeys = keys.filter((key) => parseTimestampKey(replicas.deps.root, key) !== undefined)
-  const timestamps = await readAll(replicas, replica, timestampKeys, run.call())
-  const versions = [...timestamps]
-    .flatMap(([key, bytes]) => decodeTimestamp(key, bytes) ?? [])
-    .map(({ version }) => version)
+  const timestamps = await timestampsAmong(run, replica, keys)
+  const versions = [...timestamps.values()].map(({ version }) => version)
   return versions.filter((version) => originOf(version) === Origin.oldClient)
 }
 
