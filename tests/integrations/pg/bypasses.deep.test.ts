@@ -212,7 +212,7 @@ describe.runIf(HAS_POSTGRES)('query analysis', () => {
     for (const list of ['1, 2', '3, 4, 5', '6, 7, 8, 9']) await warm(`select * from users where id in (${list})`)
     expect(query).toHaveBeenCalledOnce()
 
-    const analyse = (text: string) => database.value("select mtaio.reads($1, '{pg_catalog,public}')", [text])
+    const analyse = (text: string) => database.value("select mtaio.reads_v2($1, '{pg_catalog,public}')", [text])
     expect((await analyse("select nextval('numbers')")).calls).toMatchObject([{ name: 'nextval' }])
     expect((await analyse('delete from posts')).writes).toBe(true)
     expect((await analyse("select 1; select nextval('numbers')")).failure.code).toBe('42601')

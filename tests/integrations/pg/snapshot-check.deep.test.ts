@@ -17,7 +17,7 @@ async function openWarm(database: Pick<Database, 'url'>, latency = 0) {
   const { pass } = stopClocks()
   class Client extends pg.Client {
     query(...args: unknown[]): unknown {
-      if (typeof args[0] === 'string' && args[0].includes('mtaio.definitions()')) pass(latency)
+      if (typeof args[0] === 'string' && args[0].includes('mtaio.definitions_v2()')) pass(latency)
       return super.query(...args)
     }
   }
@@ -71,8 +71,8 @@ describe.runIf(HAS_POSTGRES)("cachedDriver's snapshot check, which skips polls w
   it('sees DDL that commits between the catalog check and the poll of one statement', async () => {
     const database = await openDatabase(server)
     // The wrapper lets the test hold a statement just before its poll.
-    await database.query(`alter function mtaio.poll rename to real_poll;
-      create function mtaio.poll(since pg_snapshot, relations text[]) returns jsonb language plpgsql as
+    await database.query(`alter function mtaio.poll_v2 rename to real_poll;
+      create function mtaio.poll_v2(since pg_snapshot, relations text[]) returns jsonb language plpgsql as
         $$ begin perform pg_advisory_xact_lock(1); return mtaio.real_poll(since, relations); end $$`)
     const { check, sync, read } = await openWarm(database)
     const migration = await database.begin('select pg_advisory_xact_lock(1)')

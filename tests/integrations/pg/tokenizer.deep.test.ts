@@ -76,7 +76,7 @@ describe.each(SERVERS)(`on $name, with seed ${SEED}`, ({ isInstalled, programs }
      * comment.
      */
     async function verdictOf(text: string): Promise<string | undefined> {
-      const { rows } = await client.query("select mtaio.reads($1, '{pg_catalog,public}') as answer", [`${text}\n`])
+      const { rows } = await client.query("select mtaio.reads_v2($1, '{pg_catalog,public}') as answer", [`${text}\n`])
       return 'failure' in rows[0].answer ? undefined : JSON.stringify(decideCacheability(rows[0].answer, tagsByOid)(''))
     }
 
@@ -97,7 +97,7 @@ describe.each(SERVERS)(`on $name, with seed ${SEED}`, ({ isInstalled, programs }
       const shapes = new Groups()
       const verdictsOfSamples = new Map<string, string | undefined>()
       for (const { text, shape, sample } of acceptedTexts(3000)) {
-        // `mtaio.reads` doesn't accept semicolons, so if a text contains one, only its sample is checked for
+        // `mtaio.reads_v2` doesn't accept semicolons, so if a text contains one, only its sample is checked for
         // cacheability.
         const verdict = text.includes(';') ? undefined : await verdictOf(text)
         if (verdict !== undefined) shapes.add(shape, text, verdict)

@@ -14,7 +14,6 @@ import {
   openPool,
   probe,
   probeBlog,
-  SCHEMA_1,
   usePostgres,
 } from './database.js'
 
@@ -193,8 +192,8 @@ describe.runIf(HAS_POSTGRES)('followPostgres', () => {
     )
   })
 
-  it('works with the recorded version 1 of the mtaio schema, and rejects a later version', async () => {
-    const database = await postgres.open(BLOG + SCHEMA_1, {})
+  it('keeps the tags of stored entries, and rejects a later version of the mtaio schema', async () => {
+    const database = await postgres.open()
     const options = { ...BY_SYNC, tables: BLOG_TABLES }
     const following = await database.follow(options)
     const gone = await probeBlog(following)

@@ -26,7 +26,7 @@ async function follow(database: Database, url = database.url) {
   async function query(text: string, values: string[]): Promise<unknown> {
     const { rows } = await route.pool.query(text, values)
     if (rows[0].answer === 'null') polls.push('skipped')
-    else if (text.includes('mtaio.poll(')) polls.push(values.length === 3 ? 'missed' : 'plain')
+    else if (text.includes('mtaio.poll_v2(')) polls.push(values.length === 3 ? 'missed' : 'plain')
     return rows
   }
   const following = await database.follow({ ...BY_SYNC, tables: BLOG_TABLES, query })

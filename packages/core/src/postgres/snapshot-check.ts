@@ -28,7 +28,7 @@ const PAUSE_AFTER_SWITCH = 20
 
 /**
  * Returns a SQL condition that's true if the validator in `parameter` is still current. Inside a transaction, the
- * snapshot can hide changes, so the condition is false whenever `mtaio.poll` could report `isInTransaction`.
+ * snapshot can hide changes, so the condition is false whenever `mtaio.poll_v2` could report `isInTransaction`.
  */
 export function isUnchangedSql(parameter: string): string {
   return `pg_catalog.concat_ws(' ', pg_catalog.pg_current_snapshot(), ${BACKEND_SQL}) = ${parameter}::text

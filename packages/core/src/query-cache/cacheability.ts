@@ -4,7 +4,7 @@
  * The rules use allowlists, so features added in later PostgreSQL versions bypass the cache by default.
  */
 
-/** What `mtaio.reads` returns for a statement that it can parse. */
+/** What `mtaio.reads_v2` returns for a statement that it can parse. */
 export interface Analysis {
   /** The kinds of node in the parse tree, such as `JOINEXPR`. */
   readonly nodes: readonly string[]
@@ -13,16 +13,16 @@ export interface Analysis {
   readonly hasSystemColumn: boolean
   /** The tables that the statement reads. `root` is the table's OID or, for a partition, its root table's OID. */
   readonly relations: readonly { readonly name: string; readonly root: string; readonly hasRowSecurity: boolean }[]
-  /** The roles that are exempt from row security, if a relation uses it. Older setup SQL omits this field. */
-  readonly exemptRoles?: readonly string[]
+  /** The roles that are exempt from row security, if a relation uses it. */
+  readonly exemptRoles: readonly string[]
   /** The hash of the catalog version that `exemptRoles` is valid for. */
-  readonly definitions?: string | null
+  readonly definitions: string | null
   /** The built-in types of all values. */
   readonly types: readonly string[]
   /** The types that the statement casts text to at runtime. */
   readonly casts: readonly Type[]
-  /** The types of the statement's constants and parameters, or of their elements. Older setup SQL omits this field. */
-  readonly inputs?: readonly Type[]
+  /** The types of the statement's constants and parameters, or of their elements. */
+  readonly inputs: readonly Type[]
   readonly calls: readonly FunctionCall[]
 }
 
@@ -104,7 +104,7 @@ const MISLABELLED_FUNCTIONS = ['isn_weak', 'populate_record']
 
 /**
  * Matches types such as `regclass`, whose values refer to database objects by name. Queries that use them aren't
- * cached, because `mtaio.definitions` doesn't detect changes to all such objects. It does for text search objects, so
+ * cached, because `mtaio.definitions_v2` doesn't detect changes to all such objects. It does for text search objects, so
  * `regconfig` and `regdictionary` are allowed.
  */
 const NAMES_OBJECT = /^_?(reg(?!config|dictionary)|aclitem)/
@@ -130,7 +130,7 @@ export function decideCacheability(
   if (secured === undefined || cacheability.kind === 'may-write') return always(cacheability)
   // Assume side effects for roles that are subject to row security, because the parse tree doesn't show what a policy
   // reads or calls.
-  return onlyFor(analysis.exemptRoles ?? [], cacheability, {
+  return onlyFor(analysis.exemptRoles, cacheability, {
     kind: 'may-write',
     reason: `${secured.name} has row security`,
   })
@@ -164,7 +164,7 @@ function cacheabilityWithoutPolicies(
   // Don't cache queries without tables, because health checks such as `select 1` must reach the server.
   if (relations.length === 0) return { kind: 'read-only', reason: 'it reads no table' }
   const tags = [...new Set(relations.flatMap(({ root }) => tagsByOid.get(root)!))]
-  return { kind: 'cacheable', tags, takesTime: inputs?.every(isSteadyType) !== true }
+  return { kind: 'cacheable', tags, takesTime: !inputs.every(isSteadyType) }
 }
 
 /** Describes a possible side effect of the statement, or returns `undefined` if it's read-only. */

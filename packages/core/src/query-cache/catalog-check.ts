@@ -15,7 +15,7 @@ import { checkAnalysis, checkFunctions } from './setup-checks.js'
 export interface CatalogSnapshot {
   /** The cache tag attached to every query result that's cached under this catalog version. */
   readonly tag: string
-  /** The catalog hash that `mtaio.definitions()` returned. */
+  /** The catalog hash that `mtaio.definitions_v2()` returned. */
   readonly hash: string
   /** Identifies the server and database that the follower is connected to. */
   readonly server: string
@@ -57,7 +57,7 @@ export function checkQuery(more: Readonly<Record<string, string>>): string {
     role: 'current_user',
     settings: SETTINGS_SQL,
     snapshot: 'snapshot',
-    hash: ifCommitted('mtaio.definitions()'),
+    hash: ifCommitted('mtaio.definitions_v2()'),
     ...more,
   })
   return `select json_build_object(${members.map(([name, sql]) => `'${name}', ${sql}`).join(', ')})::text as answer

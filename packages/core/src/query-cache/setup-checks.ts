@@ -3,13 +3,14 @@ import { CacheConfigError } from '@mtaio/exceptions'
 import type { Table } from '../cdc/tables.js'
 import type { FollowerAccess } from '../postgres/access.js'
 import { PostgresSetupError } from '../postgres/errors.js'
+import { notInstalled } from '../postgres/queries.js'
 import { setupOf } from '../postgres/setup.js'
 import type { Analysis } from './cacheability.js'
 
 type Queries = FollowerAccess['queries']
 
 /**
- * The result of `mtaio.reads` for a statement that it can't parse. `code` is the SQLSTATE, and `message` may contain a
+ * The result of `mtaio.reads_v2` for a statement that it can't parse. `code` is the SQLSTATE, and `message` may contain a
  * query value.
  */
 export interface Failure {
@@ -24,7 +25,7 @@ const READ_ONLY_TRANSACTION = '25006'
  * server log.
  */
 const FUNCTIONS = `select json_build_object('count', count(*), 'mayCall', bool_and(has_function_privilege(oid, 'execute')))::text as answer
-  from pg_proc where pronamespace = to_regnamespace('mtaio') and proname in ('parse_tree', 'reads', 'definitions')`
+  from pg_proc where pronamespace = to_regnamespace('mtaio') and proname in ('parse_tree', 'reads_v2', 'definitions_v2')`
 
 const GRANT_TEMPORARY = `select to_json(format('grant temporary on database %I to %I;', current_database(), current_user))::text as answer`
 
@@ -34,13 +35,14 @@ const GRANT_TEMPORARY = `select to_json(format('grant temporary on database %I t
  * @param path - The search path, as a PostgreSQL array literal.
  */
 export function analyse(queries: Queries, text: string, path: string): Promise<Analysis | Failure> {
-  return queries.ask('select mtaio.reads($1::text, $2::text::name[])::text as answer', [text, path])
+  return queries.ask('select mtaio.reads_v2($1::text, $2::text::name[])::text as answer', [text, path])
 }
 
 /** @throws `PostgresSetupError` if the SQL functions for query caching are missing or can't be executed. */
 export async function checkFunctions(queries: Queries, tables: readonly Table[]): Promise<void> {
   const { count, mayCall } = await queries.ask<{ count: number; mayCall: boolean }>(FUNCTIONS, [])
-  if (count >= 3 && mayCall) return
+  if (count < 3) throw notInstalled(tables)
+  if (mayCall) return
   const text = 'no query is cached, because the follower cannot call the functions that cached queries need'
   const cure = 'Put the SQL of `npx mtaio postgres sql TABLE…` or postgresSetup(tables) into a new migration'
   throw new PostgresSetupError(`${text}. ${cure}`, setupOf(tables))

@@ -1,8 +1,8 @@
 /**
- * The SQL functions for query caching (`cacheQueries`). They run with the caller's privileges, and a follower never
+ * The SQL functions for query caching (`cachedDriver`). They run with the caller's privileges, and a follower never
  * calls them on its own.
  *
- * `mtaio.reads` reports which tables a statement reads and which functions it calls. PostgreSQL stores the parse tree
+ * `mtaio.reads_v2` reports which tables a statement reads and which functions it calls. PostgreSQL stores the parse tree
  * of any function with a `begin atomic` body, so the statement is wrapped in a temporary function that's rolled back
  * without being called. A query plan wouldn't work, because the planner prunes tables and inlines functions.
  *
@@ -12,9 +12,7 @@
  *
  * @see `src/backend/nodes/outfuncs.c` and `interpret_AS_clause` in `src/backend/commands/functioncmds.c`
  */
-
-/** Objects with a smaller oid come with PostgreSQL: `FirstNormalObjectId` in `src/include/access/transam.h`. */
-const FIRST_USER_OID = 16384
+import { FIRST_USER_OID } from './catalog.js'
 
 const PARSE_TREE = `
   -- The parse tree of one statement, as a session with these schemas in its path would read it. The statement is not run.
@@ -61,12 +59,12 @@ const PARSE_TREE = `
   end $$;`
 
 /**
- * Defines `mtaio.reads`. Its lock timeout is only 200 ms, because the follower's polls queue behind it on the same
+ * Defines `mtaio.reads_v2`. Its lock timeout is only 200 ms, because the follower's polls queue behind it on the same
  * connection.
  */
 const READS = `
   -- What a statement and its views read and call, or why PostgreSQL cannot tell.
-  create or replace function mtaio.reads(statement text, path name[]) returns jsonb
+  create or replace function mtaio.reads_v2(statement text, path name[]) returns jsonb
   language plpgsql set search_path = pg_catalog, pg_temp set lock_timeout = '200ms' set jit = off as $$
   declare
     tree text;
@@ -108,7 +106,7 @@ const READS = `
     if exists (select from pg_class where oid = any (relations) and relrowsecurity) then
       -- A right that a role has for a moment leaves no trace in the hash, so the caller checks that it knows this version.
       -- One statement reads both, because each statement has a snapshot of its own.
-      select mtaio.definitions(), array(
+      select mtaio.definitions_v2(), array(
         select oid from pg_roles where rolsuper or rolbypassrls or not exists (
           select from pg_class where oid = any (relations) and relrowsecurity
             and (relforcerowsecurity or not pg_has_role(pg_roles.oid, relowner, 'usage'))))
@@ -154,7 +152,7 @@ const READS = `
 
 const DEFINITIONS = `
   -- A hash that differs after all that can change what a statement means, or who may run it. Temporary objects do not count.
-  create or replace function mtaio.definitions() returns text
+  create or replace function mtaio.definitions_v2() returns text
   language plpgsql stable set search_path = pg_catalog, pg_temp set jit = off as $$
   declare
     temporary oid[] := array(select oid from pg_namespace where nspname ~ '^pg_(toast_)*temp_');

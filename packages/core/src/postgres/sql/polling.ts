@@ -1,11 +1,5 @@
-/** `mtaio.poll`, which tells a follower what has changed since its last snapshot. */
+/** `mtaio.poll_v2`, which tells a follower what has changed since its last snapshot. */
 import { SCHEMA_VERSION } from './tables.js'
-
-/**
- * Increases with each release that adds to the schema, so a follower knows which functions it can call. The SQL from
- * mtaio 1.1 doesn't report a revision.
- */
-const SCHEMA_REVISION = 2
 
 /** If a poll finds more than this many changed values in a table, the whole table is invalidated. */
 const MAX_KEYS = 10_000
@@ -34,11 +28,25 @@ export const POLLING = `
     return format('%s:%s:%s', coalesce(running[1]::text, checked_below::text), checked_below, array_to_string(running, ','));
   end $$;
 
+  -- Whether row-level security may hide rows of a table from this role. A policy with USING (true) hides none.
+  create or replace function mtaio.is_filtered(target regclass) returns boolean
+  language plpgsql set search_path = pg_catalog, pg_temp as $$
+  begin
+    if not row_security_active(target) then
+      return false;
+    end if;
+    return (
+      select (bool_or(polpermissive and allows_all) and bool_and(polpermissive or allows_all)) is not true
+      from pg_policy, lateral (select pg_get_expr(polqual, polrelid) = 'true') policy (allows_all)
+      where polrelid = target and polcmd in ('r', '*') and polqual is not null
+        and exists (select from unnest(polroles) role where case role when 0 then true else pg_has_role(role, 'usage') end));
+  end $$;
+
   -- What has changed in these tables since a snapshot: the keys by table, with null for all rows.
   -- "changes" is null if that cannot be told. The plans are kept, so they must suit a log of any size.
   -- The function is volatile, so that each query sees all that has ended before: first the snapshot is taken, then the log is
   -- read, and then how far it was pruned.
-  create or replace function mtaio.poll(since pg_snapshot, relations text[]) returns jsonb
+  create or replace function mtaio.poll_v2(since pg_snapshot, relations text[]) returns jsonb
   language plpgsql volatile
   set search_path = pg_catalog, pg_temp set lock_timeout = '1s' set plan_cache_mode = force_generic_plan
   set enable_seqscan = off set jit = off as $$
@@ -93,13 +101,14 @@ export const POLLING = `
     return (
       select jsonb_build_object(
         'version', coalesce(max(version), ${SCHEMA_VERSION}),
-        'revision', ${SCHEMA_REVISION},
         -- A snapshot means nothing after a restart, a recovery, a failover or a restore, or in a log that was made anew.
         -- A database that was made anew from a template differs in nothing but its oid.
         'source', concat_ws(' ', extract(epoch from pg_postmaster_start_time()), is_standby, pg_relation_filenode('mtaio.changes'),
           (select oid from pg_database where datname = current_database()), recovered_to),
         'snapshot', snapshot,
         'isStandby', is_standby,
+        -- Reading the tables has locked them, so their policies cannot have changed since.
+        'filtered', array(select name from unnest(array['mtaio.changes', 'mtaio.state']) name where mtaio.is_filtered(name)),
         'isInTransaction', pg_current_xact_id_if_assigned() is not null
           or current_setting('transaction_isolation') <> 'read committed' and statement_timestamp() > now() + interval '1s',
         -- A mark beyond the horizon came with a dump of another server. Nothing here was pruned by it.

@@ -50,7 +50,7 @@ export const TABLES = `
   end if;
   insert into mtaio.state (version) select ${SCHEMA_VERSION} where not exists (select from mtaio.state);
 
-  -- The SQL of mtaio 1.1 lists the followed columns here, and may run again. This SQL moves them into the trigger functions.
+  -- The SQL of mtaio 1.1 lists the followed columns here. This SQL moves them into the trigger functions.
   if to_regclass('mtaio.followed') is null then
     create table mtaio.followed (relation text primary key, columns jsonb not null);
   end if;

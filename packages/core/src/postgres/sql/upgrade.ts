@@ -1,6 +1,6 @@
 /**
- * Lets the current setup SQL and mtaio 1.1's run in either order, without locking followed tables, temporarily
- * disabling triggers, or blocking polls for the rest of the migration's transaction.
+ * Migrates a database from earlier setup SQL, for all followed tables at once, because services share a database. It
+ * keeps the log, drops no trigger, and doesn't block reads or polls.
  */
 
 /**
@@ -10,7 +10,7 @@
 const LOCK_TIMEOUT = '200ms'
 
 /**
- * Keeps tables followed if mtaio 1.1's setup SQL runs after the current version's.
+ * Keeps tables followed if another service runs mtaio 1.1's setup SQL later, which would drop the columns it doesn't name.
  *
  * The 1.1 functions only recognize tables listed in `mtaio.followed`, which is normally kept empty because its primary
  * key would break data-only restores. Every version's setup SQL starts by inserting into `mtaio.state`, so a trigger on
@@ -83,12 +83,27 @@ const DROP_PRIMARY_KEY = `
     end;
   end if;`
 
+/** Earlier SQL has no triggers for moved or replicated rows. `setup.ts` locks these tables, and then adds them. */
+const TABLES_TO_CONVERT = `
+  -- The followed tables that need triggers for moved or replicated rows, and whether this role can add them.
+  create or replace function mtaio.tables_to_convert() returns table (target regclass, is_owned boolean)
+  language sql stable set search_path = pg_catalog, pg_temp as $$
+    select followed, (
+      select bool_and(pg_has_role(relowner, 'usage') and has_schema_privilege(relnamespace, 'usage'))
+      from pg_class where oid = any (mtaio.members(followed)))
+    from mtaio.followed_tables() followed
+    where case when mtaio.recorded(followed) is not null and not exists (select from pg_inherits where inhrelid = followed)
+      then mtaio.needs_row_triggers(followed) end
+  $$;`
+
 export const UPGRADE = `${BEFORE_EARLIER_SQL}
 ${DROP_PRIMARY_KEY}
+${TABLES_TO_CONVERT}
 
   declare
     earlier record;
     command text;
+    unconverted regclass;
   begin
     -- Each trigger function of release 1.1 is replaced, also if this migration does not name its table.
     for earlier in
@@ -101,6 +116,11 @@ ${DROP_PRIMARY_KEY}
       end if;
     end loop;
 
+    for unconverted in select target from mtaio.tables_to_convert() where not is_owned loop
+      raise warning '% needs more triggers, which only its owner can add', unconverted
+        using hint = 'Run this SQL as that role, too. Until then, followers from mtaio 2.0 on refuse that table.';
+    end loop;
+
     -- A later migration may run as the owner of the log, and has to replace the functions that this one has added.
     for command in
       select format('alter function %s owner to %s', pg_proc.oid::regprocedure, relowner::regrole)
@@ -110,7 +130,9 @@ ${DROP_PRIMARY_KEY}
       execute command;
     end loop;
     -- Followers need these, whatever the default privileges are. The functions run with their caller's rights.
-    grant execute on function mtaio.catalog_digest, mtaio.recorded, mtaio.list_running to public;
-    grant execute on function mtaio.parse_tree, mtaio.reads, mtaio.definitions to public;
+    grant execute on function mtaio.poll_v2, mtaio.list_running, mtaio.is_filtered to public;
+    grant execute on function mtaio.describe_v2, mtaio.catalog_digest_v2, mtaio.recorded, mtaio.type_versions to public;
+    grant execute on function mtaio.row_recorder, mtaio.row_columns, mtaio.row_triggers to public;
+    grant execute on function mtaio.parse_tree, mtaio.reads_v2, mtaio.definitions_v2 to public;
   end;
 `

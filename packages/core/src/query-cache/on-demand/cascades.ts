@@ -29,7 +29,7 @@ export const FOREIGN_KEYS = `select coalesce(json_agg(json_build_object(
   from pg_constraint join pg_class parent on parent.oid = coalesce(pg_partition_root(confrelid)::oid, confrelid)
   where contype = 'f' and conparentid = 0`
 
-/** Changes when a foreign key is added or dropped, which `mtaio.definitions` doesn't detect. */
+/** Changes when a foreign key is added or dropped, which `mtaio.definitions_v2` doesn't detect. */
 export const FOREIGN_KEYS_VERSION =
   "(select concat(count(*), ' ', sum(oid::bigint)) from pg_constraint where contype = 'f')"
 

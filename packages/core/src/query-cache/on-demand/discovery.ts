@@ -38,7 +38,7 @@ export interface Found {
 }
 
 const POLL_AND_CHECK = checkQuery({
-  digest: ifCommitted('mtaio.catalog_digest(array(select to_regclass(unnest($3::text::text[]))))'),
+  digest: ifCommitted('mtaio.catalog_digest_v2(array(select to_regclass(unnest($3::text::text[]))))'),
   foreignKeysVersion: ifCommitted(FOREIGN_KEYS_VERSION),
   poll: pollSql('$4', '$5'),
 })
