@@ -1,11 +1,9 @@
 /** Opens connections with or without query caching, and counts their round trips to the database. */
 import type { Cache } from '@mtaio/core'
-import { cachedDriver, cacheQueries, type QueryStats } from '@mtaio/core/pg'
-import { followPostgres } from '@mtaio/core/postgres'
+import { cachedDriver, type QueryStats } from '@mtaio/core/pg'
 import { DistributedCache } from '@mtaio/distributed'
 import type Pg from 'pg'
 import { requirePeer } from '../database.js'
-import { TABLES } from './catalogue.js'
 
 const pg: typeof Pg = requirePeer('pg')
 
@@ -28,16 +26,20 @@ export function plainConnections(): Connections {
 }
 
 /** Uses `cachedDriver`, with the default options. `close` also closes the cache. */
-export function scopedConnections(url: string, cache: Cache): Connections {
+export function scopedConnections(url: string, cache: Cache): Connections & { readonly ReadClient: typeof Pg.Client } {
   const roundTrips = { readers: 0, follower: 0 }
   // The follower's connection is an instance of this exact class, while pooled connections use subclasses.
   const Base: typeof Pg.Client = counting(pg.Client, (client) => {
     if (client.constructor === Base) roundTrips.follower++
     else roundTrips.readers++
   })
-  const { driver, cached, getStats, close } = cachedDriver({ ...pg, Client: Base }, { connectionString: url, cache })
+  const { driver, cached, ReadClient, getStats, close } = cachedDriver(
+    { ...pg, Client: Base },
+    { connectionString: url, cache },
+  )
   return {
     Client: driver.Client,
+    ReadClient,
     Pool: driver.Pool,
     cached,
     roundTrips,
@@ -49,24 +51,10 @@ export function scopedConnections(url: string, cache: Cache): Connections {
   }
 }
 
-/** Uses `cacheQueries` and follows the catalogue, with the default options. `close` also closes the cache. */
-export async function cachedConnections(url: string, cache: Cache): Promise<Connections> {
-  const roundTrips = { readers: 0, follower: 0 }
-  const FollowerClient = counting(pg.Client, () => roundTrips.follower++)
-  const pool = openPool(url, { Client: FollowerClient, Pool: pg.Pool }, 2)
-  const db = await followPostgres(cache, { tables: TABLES, query: (text, values) => pool.query(text, values) })
-  const { Client, getStats } = cacheQueries(db, pg)
-  return {
-    Client: counting(Client, () => roundTrips.readers++),
-    Pool: pg.Pool,
-    cached: (work) => work(),
-    roundTrips,
-    getStats,
-    async close() {
-      await db.close()
-      await Promise.all([cache.close(), pool.end()])
-    },
-  }
+/** Like `scopedConnections`, but uses `ReadClient`, which needs no scope. */
+export function readOnlyConnections(url: string, cache: Cache): Connections {
+  const scoped = scopedConnections(url, cache)
+  return { ...scoped, Client: scoped.ReadClient, cached: (work) => work() }
 }
 
 /** Opens a pool that never closes idle connections, because their server processes' CPU time is read at the end. */

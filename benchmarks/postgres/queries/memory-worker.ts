@@ -1,9 +1,9 @@
-/** A worker process that sends distinct SQL strings through `cacheQueries` and measures its own memory. */
+/** A worker process that sends distinct SQL strings through `ReadClient` and measures its own memory. */
 import { TTLCache } from '@mtaio/core'
 import { bytesHeld } from '../../measure/bytes-held.js'
 import { serve } from '../../measure/worker-process.js'
 import { PRODUCTS, selectById } from './catalogue.js'
-import { cachedConnections, openPool } from './connections.js'
+import { openPool, readOnlyConnections } from './connections.js'
 import type { MemoryFigures } from './results.js'
 
 const CONNECTIONS = 4
@@ -28,7 +28,7 @@ function textOf(index: number): string {
 }
 
 await serve(async (url: string): Promise<TextSender> => {
-  const connections = await cachedConnections(url, new TTLCache({ maxSize: CACHED_RESULTS }))
+  const connections = readOnlyConnections(url, new TTLCache({ maxSize: CACHED_RESULTS }))
   const pool = openPool(url, connections, CONNECTIONS)
   let sent = 0
   const sendUntil = async (total: number): Promise<void> => {

@@ -2,14 +2,7 @@
 import { TTLCache } from '@mtaio/core'
 import { quantile } from '../../measure/ratios.js'
 import { serve } from '../../measure/worker-process.js'
-import {
-  type Connections,
-  cachedConnections,
-  onRedis,
-  openPool,
-  plainConnections,
-  scopedConnections,
-} from './connections.js'
+import { type Connections, onRedis, openPool, plainConnections, scopedConnections } from './connections.js'
 import { PriceHistory } from './old-reads.js'
 import type { PageFigures, Usage } from './results.js'
 import { openStorefront } from './storefront.js'
@@ -35,16 +28,15 @@ export interface Application {
   takePageFigures(): PageFigures
 }
 
-type Connect = (url: string, redisPort: number) => Connections | Promise<Connections>
+type Connect = (url: string, redisPort: number) => Connections
 
-const CONNECT: Readonly<Record<'cachedDriver' | 'nearCache' | 'cacheQueries', Connect>> = {
+const CONNECT: Readonly<Record<'cachedDriver' | 'nearCache', Connect>> = {
   cachedDriver: (url) => scopedConnections(url, new TTLCache()),
   nearCache: (url, redisPort) => scopedConnections(url, onRedis(redisPort, true)),
-  cacheQueries: (url) => cachedConnections(url, new TTLCache()),
 }
 
 await serve(async ({ url, redisPort, mtaio, duration, clearsAfterWrite }: ShopSettings): Promise<Application> => {
-  const connections = mtaio ? await CONNECT[mtaio](url, redisPort) : plainConnections()
+  const connections = mtaio ? CONNECT[mtaio](url, redisPort) : plainConnections()
   const ormCache = duration === undefined ? undefined : { redisPort, duration }
   const storefront = await openStorefront(url, connections, ormCache)
   const writer = openPool(url)

@@ -23,7 +23,6 @@ const CONTENDERS: Readonly<Record<string, Contender>> = {
   [BASELINE]: {},
   [IN_MEMORY]: { mtaio: 'cachedDriver' },
   '`cachedDriver` with a near cache': { mtaio: 'nearCache' },
-  '`cacheQueries` in memory': { mtaio: 'cacheQueries' },
   "TypeORM's cache, 1 s": { duration: 1000 },
   "TypeORM's cache, 10 s": { duration: 10_000 },
   "TypeORM's cache, cleared by each writer": { duration: 3_600_000, clearsAfterWrite: true },

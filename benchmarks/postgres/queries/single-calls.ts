@@ -7,10 +7,10 @@ import { type PostgresServer, startRedisServer, until } from '../../test-support
 import { createCatalogue, selectById } from './catalogue.js'
 import {
   type Connections,
-  cachedConnections,
   onRedis,
   openPool,
   plainConnections,
+  readOnlyConnections,
   scopedConnections,
 } from './connections.js'
 import type { CallFigures, CallName } from './results.js'
@@ -37,9 +37,9 @@ export async function measureCalls(server: PostgresServer, rounds: number): Prom
   const url = await createCatalogue(server, 'single_calls', true)
   const [nearServer, onlyServer] = await Promise.all([startRedisServer(), startRedisServer()])
   const plain = plainConnections()
-  const inMemory = await cachedConnections(url, new TTLCache())
-  const near = await cachedConnections(url, onRedis(nearServer.port, true))
-  const remote = await cachedConnections(url, onRedis(onlyServer.port, false))
+  const inMemory = readOnlyConnections(url, new TTLCache())
+  const near = readOnlyConnections(url, onRedis(nearServer.port, true))
+  const remote = readOnlyConnections(url, onRedis(onlyServer.port, false))
   const scoped = scopedConnections(url, new TTLCache())
   const scopedRow: Send = (pool, id) => scoped.cached(() => followedRow(pool, id))
   const outsideThenHit: Send = (pool, id) => otherRow(pool, id).then(() => scopedRow(pool, id))

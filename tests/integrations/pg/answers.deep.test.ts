@@ -1,7 +1,7 @@
 /** A hit is indistinguishable from the database's response, and statements on one connection keep their order. */
 import { AsyncLocalStorage } from 'node:async_hooks'
 import { aroundTransaction, CacheConfigError, TTLCache, verifyHits } from '@mtaio/core'
-import { cacheQueries } from '@mtaio/core/pg'
+import { cachedDriver } from '@mtaio/core/pg'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { Gate } from '../adapters/listen.js'
 import { BLOG, eventually, HAS_POSTGRES, requireFramework, usePostgres } from '../postgres/database.js'
@@ -30,7 +30,7 @@ function gatedCache() {
   return { cache, hold }
 }
 
-describe.runIf(HAS_POSTGRES).each(['pg', 'pg-oldest'])('cacheQueries with %s', (name) => {
+describe.runIf(HAS_POSTGRES).each(['pg', 'pg-oldest'])('ReadClient with %s', (name) => {
   const driver = requireFramework(name)
 
   it("misses and hits equal the database's result for each rowMode and type parser", async () => {
@@ -165,7 +165,7 @@ describe.runIf(HAS_POSTGRES).each(['pg', 'pg-oldest'])('cacheQueries with %s', (
   })
 })
 
-describe.runIf(HAS_POSTGRES)('a query through cacheQueries', () => {
+describe.runIf(HAS_POSTGRES)('a query through ReadClient', () => {
   it("is keyed by its parameters but not its comments, and mutating its result doesn't affect the cache", async () => {
     const { pool, warm, value, outcomeOf } = await openCached(await postgres.open())
     await warm(`${TITLE} /* trace 1 */`, [10])
@@ -239,13 +239,14 @@ describe.runIf(HAS_POSTGRES)('a query through cacheQueries', () => {
     const seen: (string | undefined)[] = []
     class Traced extends pg.Client {
       query(...args: unknown[]) {
-        seen.push(storage.getStore())
+        if (this.isPooled) seen.push(storage.getStore())
         return super.query(...args)
       }
     }
     const { cache, hold } = gatedCache()
     const { connect, settle } = await openCached(await postgres.open(), { cache, driver: { ...pg, Client: Traced } })
-    const client = await connect()
+    // The polling connection uses the same class, and its queries belong to no caller.
+    const client = Object.assign(await connect(), { isPooled: true })
     await storage.run('first', () => settle(() => client.query(NAME)))
     expect(new Set(seen.splice(0))).toEqual(new Set(['first']))
 
@@ -258,7 +259,7 @@ describe.runIf(HAS_POSTGRES)('a query through cacheQueries', () => {
 
   it("yields to the event loop on a hit, so a tight loop of hits doesn't starve polling", async () => {
     const database = await postgres.open()
-    const { warm, connect } = await openCached(database, { follower: { maxLag: '1h' } })
+    const { warm, connect } = await openCached(database, { options: { interval: '100ms' } })
     await warm(NAME)
     const client = await connect()
     // Check before the write, because a miss can be answered within one turn of the event loop.
@@ -301,7 +302,7 @@ describe.runIf(HAS_POSTGRES)('a query through cacheQueries', () => {
     expect([sent.includes(NAME), onMismatch.mock.calls]).toEqual([false, []])
 
     await database.query(RENAME)
-    await cache.expireByTag('pg:users')
+    await cache.expireByTag('pq:public.users')
     expect(await outcomeOf(async () => expect(await value(NAME)).toBe('Augusta'))).toBe('miss')
   })
 
@@ -313,12 +314,12 @@ describe.runIf(HAS_POSTGRES)('a query through cacheQueries', () => {
     expect(await cache.ttl(key!)).toBeLessThanOrEqual(120)
     expect(await aroundTransaction(cache, () => outcomeOf(() => value(NAME)))).toBe('hit')
     await cache.getOrSet('page', () => value(NAME))
-    await cache.deleteByTag('pg:users')
+    await cache.deleteByTag('pq:public.users')
     expect([await cache.has(key!), await cache.has('page')]).toEqual([false, true])
   })
 })
 
-describe.runIf(HAS_POSTGRES)('a write through cacheQueries', () => {
+describe.runIf(HAS_POSTGRES)('a write through ReadClient', () => {
   it('is rejected for promise, callback, and Query calls, without aborting the open transaction', async () => {
     const database = await postgres.open(BLOG)
     const { connect } = await openCached(database)
@@ -340,20 +341,12 @@ describe.runIf(HAS_POSTGRES)('a write through cacheQueries', () => {
   })
 })
 
-describe.runIf(HAS_POSTGRES)('cacheQueries', () => {
-  it('throws synchronously for an invalid follower, pg module, or option', async () => {
-    const { db, cache } = await (await postgres.open()).follow()
-    expect(() => cacheQueries(cache as never, pg)).toThrow('the awaited result of followPostgres')
-    for (const wrong of [undefined, new pg.Pool(), { ...pg, utils: undefined }, { ...pg, Client: class {} }]) {
-      expect(() => cacheQueries(db, wrong)).toThrow('pg module, version 8.16 or later')
-    }
-    for (const options of [
-      { ttl: 0 },
-      { timeout: Number.POSITIVE_INFINITY },
-      { maxResultSize: 'much' },
-      { tables: [] },
-    ]) {
-      expect(() => cacheQueries(db, pg, options as never)).toThrow(CacheConfigError)
-    }
-  })
+it('cachedDriver throws synchronously for an invalid pg module or result option', () => {
+  const address = { connectionString: undefined }
+  for (const wrong of [undefined, new pg.Pool(), { ...pg, utils: undefined }, { ...pg, Client: class {} }]) {
+    expect(() => cachedDriver(wrong, address)).toThrow('pg module, version 8.16 or later')
+  }
+  for (const options of [{ ttl: 0 }, { timeout: Number.POSITIVE_INFINITY }, { maxResultSize: 'much' }]) {
+    expect(() => cachedDriver(pg, { ...address, ...options } as never)).toThrow(CacheConfigError)
+  }
 })

@@ -1,10 +1,11 @@
 /** A query that isn't known to be safe bypasses the cache, and the statistics say why. */
 import { randomUUID } from 'node:crypto'
-import { describe, expect, it, vi } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { takeClock } from '#kit/faults/take-clock.js'
 import { findPostgresMajor, requirePostgresMajor, startPostgres } from '#kit/servers/postgres-server.js'
 import { BLOG, BLOG_TABLES, eventually, HAS_POSTGRES, openDatabase, usePostgres } from '../postgres/database.js'
 import { NAME, NOT_ANALYSED, openCached, pg, RENAME } from './cached-pool.js'
+import { stopClocks } from './stop-clocks.js'
 
 const postgres = usePostgres()
 
@@ -119,7 +120,7 @@ it.runIf(HAS_POSTGRES)("PostgreSQL never parses 'now' or 'today' next to a hyphe
   expect(await database.value(moving, [[...values, 'today 10:00']])).toEqual(['today 10:00'])
 })
 
-describe.runIf(HAS_POSTGRES)('cacheQueries bypasses the cache', () => {
+describe.runIf(HAS_POSTGRES)('ReadClient bypasses the cache', () => {
   it("for queries in a transaction, even if BEGIN wasn't awaited", async () => {
     const { connect, settle, outcomeOf } = await openCached(await postgres.open())
     const client = await connect()
@@ -167,7 +168,7 @@ describe.runIf(HAS_POSTGRES)('cacheQueries bypasses the cache', () => {
     const { db, warm } = await openCached(database)
     await database.query('alter table posts disable trigger user')
     await db.sync()
-    expect([await warm('select * from posts'), await warm(NAME)]).toEqual(['posts lacks its triggers', 'hit'])
+    expect([await warm('select * from posts'), await warm(NAME)]).toEqual(['posts is not followed', 'hit'])
   })
 
   it('without extra statements for a query known to be uncacheable, even if it runs rarely', async () => {
@@ -189,7 +190,7 @@ describe.runIf(HAS_POSTGRES)('cacheQueries bypasses the cache', () => {
 
   it('after a failed analysis, with at most one extra statement per second until a retry succeeds', async () => {
     const { connect, settle, sent, getStats } = await openCached(await postgres.open())
-    const skip = takeClock({ isFrozen: true })
+    const { pass: skip } = stopClocks()
     const client = await connect()
     const failing = () => expect(client.query("select * from users where id = 'hunter2'")).rejects.toThrow('hunter2')
     expect(await settle(failing)).toBe('its analysis has failed with SQLSTATE 22P02')
@@ -206,11 +207,10 @@ describe.runIf(HAS_POSTGRES)('cacheQueries bypasses the cache', () => {
 describe.runIf(HAS_POSTGRES)('query analysis', () => {
   it('runs once for IN lists of any length and values, and never executes the statement', async () => {
     const database = await postgres.open(SCHEMA, TABLES)
-    const query = vi.fn(database.query)
-    const { warm } = await openCached(database, { follower: { interval: '1h', query } })
-    query.mockClear()
+    const { warm, polls } = await openCached(database)
+    polls.sent.length = 0
     for (const list of ['1, 2', '3, 4, 5', '6, 7, 8, 9']) await warm(`select * from users where id in (${list})`)
-    expect(query).toHaveBeenCalledOnce()
+    expect(polls.analyses).toBe(1)
 
     const analyse = (text: string) => database.value("select mtaio.reads_v2($1, '{pg_catalog,public}')", [text])
     expect((await analyse("select nextval('numbers')")).calls).toMatchObject([{ name: 'nextval' }])
@@ -237,25 +237,23 @@ describe.runIf(HAS_POSTGRES)('query analysis', () => {
 
   it('skips one-off queries after 200 distinct ones, but still analyzes a repeated query', async () => {
     const database = await postgres.open()
-    const query = vi.fn(database.query)
-    const { pool, warm, sent } = await openCached(database, { follower: { interval: '1h', query } })
-    takeClock({ isFrozen: true })
-    query.mockClear()
+    const { pool, warm, sent, polls } = await openCached(database)
+    stopClocks()
+    polls.sent.length = 0
     for (let index = 0; index < 200; index++) await warm(`select 1 as c${index}`)
     sent.length = 0
     for (let index = 0; index < 100; index++) await pool.query(`select 1 as once${index}`)
-    expect([sent.length, await warm(NAME), query.mock.calls.length]).toEqual([100, 'hit', 201])
+    expect([sent.length, await warm(NAME), polls.analyses]).toEqual([100, 'hit', 201])
   })
 
   it('is rate limited after a burst of 500 queries, and resumes a second later', async () => {
     const database = await postgres.open()
-    const query = vi.fn(database.query)
-    const { pool, warm, outcomeOf } = await openCached(database, { follower: { interval: '1h', query } })
-    const skip = takeClock({ isFrozen: true })
-    query.mockClear()
+    const { pool, warm, outcomeOf, polls } = await openCached(database)
+    const { pass: skip } = stopClocks()
+    polls.sent.length = 0
     const flood = async () => {
       for (let index = 0; index < 560; index++) await pool.query(`select 1 as c${index}`)
-      return query.mock.calls.length
+      return polls.analyses
     }
     await eventually(flood).toBe(500)
     expect([await flood(), await outcomeOf(() => pool.query(NAME))]).toEqual([500, NOT_ANALYSED])

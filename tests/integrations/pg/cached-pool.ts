@@ -1,10 +1,10 @@
-/** A `cacheQueries` pool on a test's database, with helpers that show how it served a query. */
+/** A `ReadClient` pool on a test's database, with helpers that show how it served a query. */
 import { createRequire } from 'node:module'
 import { type Cache, TTLCache } from '@mtaio/core'
-import { type CacheQueriesOptions, cacheQueries, type QueryStats } from '@mtaio/core/pg'
-import type { PostgresOptions } from '@mtaio/core/postgres'
+import { type CachedDriverOptions, cachedDriver, type QueryStats } from '@mtaio/core/pg'
 import { onTestFinished } from 'vitest'
 import { BY_SYNC, type Database, eventually } from '../postgres/database.js'
+import { PollingObserver } from './polling-observer.js'
 
 export const pg = createRequire(import.meta.url)('pg')
 
@@ -12,8 +12,9 @@ export const NOT_ANALYSED = 'it is not analysed yet'
 
 export interface Setup {
   readonly cache?: Cache
-  readonly follower?: Partial<PostgresOptions>
-  readonly options?: CacheQueriesOptions
+  readonly options?: CachedDriverOptions
+  /** Runs before each query of the polling connection, and can delay it or make it fail. */
+  readonly beforePoll?: (text: string, values: string[]) => unknown
   /** Options of the pool. By default it has one connection, as the role `app`. */
   readonly pool?: object
   readonly driver?: any
@@ -21,10 +22,30 @@ export interface Setup {
 
 /** By default, only `sync()` polls, and the cache timeout is long enough for a busy machine. */
 export async function openCached(database: Database, setup: Setup = {}) {
-  const { cache = new TTLCache(), follower = BY_SYNC, options, driver = pg } = setup
-  const following = await database.follow(follower, cache)
-  const { Client, getStats } = cacheQueries(following.db, driver, { timeout: '30s', ...options })
-  await following.db.sync()
+  const { cache = new TTLCache(), options, beforePoll, driver: module = pg } = setup
+  const errors: any[] = []
+  cache.on('error', (error) => errors.push(error))
+  const polls = new PollingObserver(module.Client, beforePoll)
+  const {
+    driver,
+    ReadClient: Client,
+    getStats,
+    ...follower
+  } = cachedDriver<any>(
+    { ...module, Client: polls.Client },
+    { connectionString: database.url, timeout: '30s', ...BY_SYNC, ...options, cache },
+  )
+  onTestFinished(follower.close)
+
+  /** Unlike the driver's own `sync()`, this also waits for the poll, so that a test needn't repeat its next query. */
+  async function sync(): Promise<void> {
+    await polls.untilIdle()
+    await follower.sync()
+    // Any SELECT starts the poll. This one isn't analyzed, and its client never connects.
+    new Client().query('select 1; select 2', () => {})
+    await polls.untilIdle()
+  }
+  await sync()
 
   /** The texts that the cached connections have sent to the server. */
   const sent: string[] = []
@@ -64,13 +85,16 @@ export async function openCached(database: Database, setup: Setup = {}) {
   }
 
   return {
-    ...following,
+    cache,
+    errors,
+    db: { sync, close: follower.close },
+    polls,
     Client,
     getStats,
     pool,
     openPool,
     /** Opens a pool of the same driver without the cache. */
-    openPlain: (more?: object) => openPool({ Client: driver.Client, ...more }).removeAllListeners('connect'),
+    openPlain: (more?: object) => openPool({ Client: module.Client, ...more }).removeAllListeners('connect'),
     sent,
     outcomeOf,
     settle,

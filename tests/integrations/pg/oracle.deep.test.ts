@@ -1,5 +1,5 @@
 /**
- * Random queries on pools of `cacheQueries`, beside random writes and DDL, with the database as the oracle.
+ * Random queries on pools of `ReadClient`, beside random writes and DDL, with the database as the oracle.
  *
  * In each round, writers commit and roll back while the followers poll and the pools read. Then, after `sync()`, each role must get
  * the database's answer or error in each schema, and most reads must be hits until the next round.
@@ -201,7 +201,7 @@ describe.each(SERVERS)('on $name', ({ isInstalled, programs }) => {
       }))
       const processes: Cached[] = []
       for (const cache of await openCaches(kind)) {
-        processes.push(await openCached(database, { cache, follower: { maxLag: '5m' }, options: { ttl: '1h' } }))
+        processes.push(await openCached(database, { cache, options: { interval: '100ms', ttl: '1h' } }))
       }
       // Where two processes share a cache, each serves one schema, and only one of them polls.
       const cachedPools = sessions.map((session, index) => processes[index % processes.length]!.openPool(session))

@@ -1,14 +1,12 @@
 /** The recipes for ORMs of docs/queries.md and docs/queries-reference.md, as they are printed. */
-import { memoryLimit, TTLCache } from '@mtaio/core'
-import { cacheQueries, type QueryStats } from '@mtaio/core/pg'
-import { followPostgres } from '@mtaio/core/postgres'
+import type { QueryStats } from '@mtaio/core/pg'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { FaultProxy } from '#kit/faults/fault-proxy.js'
 import { blockWith, evaluate, linesFor } from '../../repository/docs/printed.js'
 import { SPARED, terminateConnections, watchUncaughtErrors } from '../postgres/broken-connections.js'
 import { eventually, HAS_POSTGRES, usePostgres } from '../postgres/database.js'
 import { outcomeBetween } from './cached-pool.js'
-import { pg, runSetUp, withoutImports, withPoolSettings } from './printed-set-up.js'
+import { runSetUp } from './printed-set-up.js'
 import { POOL_SETTINGS, SETTINGS, SHOP, SHOP_ORMS, type ShopOrm } from './shop-orms.js'
 
 /** Changes the result of every read. */
@@ -21,8 +19,8 @@ const CHANGE = `
 /** Several times as many reads as any of the pools has connections. */
 const CROWD = 40
 
-/** The ORMs that take the `Client` from `cacheQueries` as an option. The others take its pool, as the guide shows. */
-const TAKE_CLIENT = ['Prisma', 'Knex', 'TypeORM', 'Sequelize']
+/** The ORMs that take `ReadClient` as an option. The others take its pool, as the guide shows. */
+const TAKE_CLIENT = ['Knex', 'TypeORM', 'Sequelize']
 
 const CURRENT_SETTINGS = `select current_schema::text as schema, current_setting('TimeZone') as "timeZone"`
 
@@ -36,9 +34,6 @@ const OUTLET = `
   create table outlet.products as select id, 'Used ' || name as name, added from products;`
 
 const TABLES = { products: [], prices: [], 'outlet.products': [] }
-
-/** The options of the follower's pool in docs/postgres.md. */
-const POLL_LIMITS = { max: 1, maxLifetimeSeconds: 5, connectionTimeoutMillis: 5000, query_timeout: 5000 }
 
 interface Variant {
   /** Whether the application configures `SETTINGS`. */
@@ -153,27 +148,21 @@ describe.runIf(HAS_POSTGRES).each(Object.keys(SHOP_ORMS))('the %s query caching 
     return { shop, database, setUp, ways }
   }
 
-  async function openWithFollower(variant: Variant = {}) {
+  async function openWithReadClient(variant: Variant = {}) {
     const { shop, database, url, poolSettings } = await openShop(variant)
-    const code = withPoolSettings(withoutImports(blockWith('queries-reference.md', 'cacheQueries(')), poolSettings)
-    const polls = new pg.Pool({ connectionString: url, ...POLL_LIMITS }).on('error', () => {})
-    const cache = new TTLCache({ ...memoryLimit('64mb'), defaultTtl: '1h' })
-    cache.on('error', console.error)
-    const follower = await followPostgres(cache, { tables: TABLES, query: (text, values) => polls.query(text, values) })
-    const body = `${code}\nreturn { pool, poolConfig, Client, getStats }`
-    const { pool, poolConfig, Client, getStats } = await evaluate<any>(body, { cacheQueries, follower, pg, url })
-    const plainPool = new pg.Pool(poolConfig).on('error', () => {})
-    onTestFinished(async () => {
-      await follower.close()
-      await Promise.all([polls.end(), pool.end(), plainPool.end()])
-    })
+    const setUp = await runSetUp(url, poolSettings)
+    const names = { ...shop.names, ...setUp, url, extra: variant.hasSettings ? POOL_SETTINGS : {} }
+    const pool = await evaluate<any>(`${blockWith('queries-reference.md', 'const readPool')}\nreturn readPool`, names)
+    onTestFinished(() => pool.end())
     const recipe = linesFor(TAKE_CLIENT.includes(name) ? 'queries-reference.md' : 'queries.md', name)
-    const extra = variant.hasSettings ? POOL_SETTINGS : {}
-    const cached = await instanceOf(shop, recipe, { pg, url, poolConfig, extra, pool, Client })
-    const plain = await instanceOf(shop, recipe, { pg, url, poolConfig, extra, pool: plainPool, Client: pg.Client })
-    const ways: Ways = { getStats, cached: (read) => read(cached), plain: (read) => read(plain) }
-    return { shop, database, follower, ways }
+    const cached = await instanceOf(shop, recipe, { ...names, pool })
+    const plain = await instanceOf(shop, recipe, { ...names, ReadClient: setUp.driver.Client })
+    const ways: Ways = { getStats: setUp.getStats, cached: (read) => read(cached), plain: (read) => read(plain) }
+    return { shop, database, setUp, ways }
   }
+
+  // The guide's recipe for Prisma already uses `ReadClient`.
+  const openReadOnly = name === 'Prisma' ? openWithDriver : openWithReadClient
 
   it('caches common reads until a write, and leaves plain reads uncached on an exhausted pool', async () => {
     const { shop, database, setUp, ways } = await openWithDriver()
@@ -199,17 +188,17 @@ describe.runIf(HAS_POSTGRES).each(Object.keys(SHOP_ORMS))('the %s query caching 
     expect(await readUntilHits(ways, { after: read })).toStrictEqual({ after })
   })
 
-  it('caches reads through cacheQueries until the rows change, and rejects writes on that pool', async () => {
-    const { shop, database, follower, ways } = await openWithFollower()
+  it('caches reads through ReadClient until the rows change, and rejects writes on that pool', async () => {
+    const { shop, database, setUp, ways } = await openReadOnly()
     const reads = { 'by key': shop.reads['by key']!, join: shop.reads.join! }
-    await expectHitsUntilChange(ways, reads, () => database.query(CHANGE).then(() => follower.sync()))
+    await expectHitsUntilChange(ways, reads, () => database.query(CHANGE).then(setUp.sync))
     await expectRefusal(ways.cached(shop.write))
     expect(await database.value('select name from products where id = 1')).toBe('Lamp XL')
   })
 
   describe.each([
     ['cachedDriver', openWithDriver],
-    ['cacheQueries', openWithFollower],
+    ['ReadClient', openReadOnly],
   ])('with %s', (_api, open) => {
     it("preserves the application's session settings", async () => {
       const { shop, ways } = await open({ hasSettings: true })

@@ -264,10 +264,21 @@ export function testScopes(moduleName: string): void {
       expect(answers).toEqual([CACHED, CURRENT, CURRENT])
     })
 
+    it("and driver.Client are refused by pg's own pool, which would let queued loaders cache an old row", async () => {
+      const { ReadClient, driver, database, cache } = await openOutdated()
+      for (const Client of [ReadClient, driver.Client]) {
+        const reads = new module.Pool({ connectionString: database.url, Client, max: 1 })
+        const load = (key: string) => cache.getOrSet(key, () => reads.query(NAME).then(nameIn))
+        const outcomes = await Promise.allSettled([reads.query(NAME), load('a'), load('b'), reads.connect()])
+        const reason = { name: 'CacheConfigError', message: expect.stringContaining('driver.Pool') }
+        expect(outcomes).toMatchObject(Array(4).fill({ reason }))
+        await reads.end()
+      }
+    })
+
     it("caches without cached(), rejects writes, and sees the driver's sync() and writes", async () => {
-      const { ReadClient, database, value, sync, polled } = await openOutdated()
-      const reads = new module.Pool({ connectionString: database.url, Client: ReadClient })
-      onTestFinished(() => reads.end())
+      const { ReadClient, openPool, value, sync, polled } = await openOutdated()
+      const reads = openPool({ Client: ReadClient })
       const name = () => reads.query(NAME).then(nameIn)
       polled.length = 0
       expect([await name(), polled]).toEqual([CACHED, []])

@@ -50,6 +50,7 @@ describe.runIf(HAS_POSTGRES)('cachedDriver startup', () => {
   it.each([
     ['without the migration', ''],
     ['with the SQL of 1.2', SQL_1_2],
+    ['with the SQL of 1.6', SQL_1_6],
   ])('%s, reports the setup command once, and starts caching after the setup runs', async (_name, sql) => {
     const database = await postgres.open(BLOG + sql, {})
     const { endure, reach, errors } = start(database)
@@ -58,15 +59,6 @@ describe.runIf(HAS_POSTGRES)('cachedDriver startup', () => {
     await database.query(postgresSetup(BLOG_TABLES))
     await reach('hit')
     expect(errors).toHaveLength(1)
-  })
-
-  it("caches and invalidates with release 1.6's setup SQL, without a new migration", async () => {
-    const database = await postgres.open(BLOG + SQL_1_6, {})
-    const { reach, read, pass, errors } = start(database)
-    await reach('hit')
-    await database.query(RENAME)
-    pass(151)
-    expect([await read(NAME), errors]).toEqual(['Augusta', []])
   })
 
   it("rejects queries with pg's error while the database is unreachable, and caches once it's up", async () => {
@@ -127,7 +119,7 @@ describe.runIf(HAS_POSTGRES)('cachedDriver startup', () => {
     const pool = new driver.Pool(connection)
     onTestFinished(() => close().then(() => pool.end()))
     const warnings = () => cached(() => pool.query(NAME)).then(() => warn.mock.calls.map(([text]) => String(text)))
-    await eventually(warnings).toEqual([expect.stringContaining('cachedDriver: no query is cached')])
+    await eventually(warnings).toEqual([expect.stringContaining('cachedDriver: the schema mtaio is missing')])
     await database.query(postgresSetup(BLOG_TABLES))
     await eventually(warnings).toEqual([expect.anything(), expect.stringContaining("'usres' does not exist")])
   })

@@ -7,13 +7,14 @@ import { takeClock } from '#kit/faults/take-clock.js'
 import { startPostgres } from '#kit/servers/postgres-server.js'
 import { requireRedis, startRedisServer } from '#kit/servers/redis-server.js'
 import { Gate } from '../adapters/listen.js'
-import { BY_SYNC, eventually, HAS_POSTGRES, openDatabase, openPool, usePostgres } from '../postgres/database.js'
+import { eventually, HAS_POSTGRES, openDatabase, openPool, usePostgres } from '../postgres/database.js'
 import { NAME, NOT_ANALYSED, openCached, RENAME } from './cached-pool.js'
+import { stopClocks } from './stop-clocks.js'
 
 const postgres = usePostgres()
 const TITLES = 'select title from posts order by id'
 
-describe.runIf(HAS_POSTGRES && requireRedis())('cacheQueries on Redis', () => {
+describe.runIf(HAS_POSTGRES && requireRedis())('ReadClient on Redis', () => {
   it('only the first query waits for a paused Redis, and cached results are hits again once it resumes', async () => {
     const redis = await startRedisServer()
     onTestFinished(() => void redis.process.kill('SIGCONT'))
@@ -59,41 +60,11 @@ describe.runIf(HAS_POSTGRES && requireRedis())('cacheQueries on Redis', () => {
   })
 })
 
-describe.runIf(HAS_POSTGRES)('cacheQueries falls back to the database', () => {
-  it.each(['the follower', 'the cache'])('and stops polling after %s is closed', async (closed) => {
-    const database = await postgres.open()
-    const query = vi.fn(database.query)
-    const { db, cache, warm, value, outcomeOf, errors } = await openCached(database, {
-      follower: { query, maxLag: '1h' },
-    })
-    await warm(NAME)
-    await (closed === 'the cache' ? cache : db).close()
-    await database.query(RENAME)
-    expect(await value(NAME)).toBe('Augusta')
-    await eventually(() => outcomeOf(() => value(NAME))).toBe('the follower is closed')
-    await db.close()
-    query.mockClear()
-    await database.query('select pg_sleep(1.2)')
-    expect([query.mock.calls, errors]).toEqual([[], []])
-  })
-
-  it('while the follower lags, and keeps unchanged results for when it recovers', async () => {
-    const database = await postgres.open()
-    const { db, warm, value, outcomeOf } = await openCached(database, { follower: { interval: '1m' } })
-    await warm(NAME)
-    const skip = takeClock()
-    await warm(TITLES)
-    await database.query(RENAME)
-    skip(181_000)
-    expect(await outcomeOf(async () => expect(await value(NAME)).toBe('Augusta'))).toBe('the follower is late')
-    await db.sync()
-    expect([await value(NAME), await outcomeOf(() => value(TITLES))]).toEqual(['Augusta', 'hit'])
-  })
-
+describe.runIf(HAS_POSTGRES)('ReadClient falls back to the database', () => {
   it('once the cache lookups of earlier queries on the same connection have used up the timeout', async () => {
     const cache = new TTLCache()
     const { warm, connect, getStats } = await openCached(await postgres.open(), { cache, options: { timeout: '8s' } })
-    const skip = takeClock({ isFrozen: true })
+    const { pass: skip } = stopClocks()
     await warm(NAME)
     const getOrSet = cache.getOrSet.bind(cache)
     const lookUp = vi.spyOn(cache, 'getOrSet').mockImplementation(async (...args) => {
@@ -110,14 +81,14 @@ describe.runIf(HAS_POSTGRES)('cacheQueries falls back to the database', () => {
   it('while the catalog cannot be read, and sync() still resolves', async () => {
     const database = await postgres.open()
     let isBroken = false
-    const query = (text: string, values: string[]) =>
-      isBroken && text.includes('definitions') ? Promise.reject(new Error('no luck')) : database.query(text, values)
-    const { db, warm, errors } = await openCached(database, { follower: { ...BY_SYNC, query } })
+    const beforePoll = (text: string) =>
+      isBroken && text.includes('definitions') && Promise.reject(new Error('no luck'))
+    const { db, warm, errors } = await openCached(database, { beforePoll })
     await warm(NAME)
     isBroken = true
     await db.sync()
     await db.sync()
-    expect([await warm(NAME), errors]).toMatchObject(['the catalog is not known', [{ code: 'POSTGRES_QUERY' }]])
+    expect([await warm(NAME), errors]).toMatchObject(['the latest poll has failed', [{ code: 'POSTGRES_QUERY' }]])
     isBroken = false
     await db.sync()
     expect(await warm(NAME)).toBe('hit')
@@ -126,11 +97,8 @@ describe.runIf(HAS_POSTGRES)('cacheQueries falls back to the database', () => {
   it("while a query's analysis hangs, and already analyzed queries still hit", async () => {
     const database = await postgres.open()
     const gate = new Gate()
-    const query = async (text: string, values: string[]) => {
-      if (values[0] === TITLES) await gate.pass()
-      return database.query(text, values)
-    }
-    const { warm, value, outcomeOf } = await openCached(database, { follower: { ...BY_SYNC, query } })
+    const beforePoll = (_text: string, values: string[]) => values[0] === TITLES && gate.pass()
+    const { warm, value, outcomeOf } = await openCached(database, { beforePoll })
     await warm(NAME)
     await value(TITLES)
     await gate.reached
@@ -173,9 +141,7 @@ describe.runIf(HAS_POSTGRES)('cacheQueries falls back to the database', () => {
     const settings = { synchronous_commit: 'off', autovacuum: 'off', bgwriter_lru_maxpages: '0' }
     const server = await startPostgres({ settings })
     const database = await openDatabase(server)
-    const polls = openPool(database.url)
-    const follower = { ...BY_SYNC, query: (text: string, values: string[]) => polls.query(text, values) }
-    const { db, cache, warm, value } = await openCached(database, { follower })
+    const { db, cache, warm, value } = await openCached(database)
     await server.psql('checkpoint')
     await cache.set('bystander', 1)
     const walWriter = Number(await server.psql("select pid from pg_stat_activity where backend_type = 'walwriter'"))
@@ -197,32 +163,9 @@ describe.runIf(HAS_POSTGRES)('cacheQueries falls back to the database', () => {
     await eventually(() => warm(NAME).catch(String)).toBe('hit')
     expect([await value(NAME), await cache.get('bystander')]).toEqual(['Ada', 1])
   })
-
-  it('after the pool fails over to another server, until the follower does too', async () => {
-    const database = await postgres.open()
-    const successor = await startPostgres({ standbyOf: postgres.server() })
-    await successor.psql('select pg_promote()')
-    await successor.psql(RENAME, database.name)
-    const [forPolls, forReads] = [
-      await FaultProxy.open(postgres.server().port),
-      await FaultProxy.open(postgres.server().port),
-    ]
-    const urlAt = ({ port }: FaultProxy) => database.url.replace(/:\d+\//, `:${port}/`)
-    const polls = openPool(urlAt(forPolls))
-    const follower = { ...BY_SYNC, query: (text: string, values: string[]) => polls.query(text, values) }
-    const { db, warm, value } = await openCached(database, { follower, pool: { connectionString: urlAt(forReads) } })
-    await warm(NAME)
-
-    Object.assign(forReads, { target: successor.port }).reset()
-    await eventually(() => warm(NAME).catch(String)).toBe('its connection has another server or database')
-    expect(await value(NAME)).toBe('Augusta')
-    Object.assign(forPolls, { target: successor.port }).reset()
-    await eventually(() => db.sync().then(() => warm(NAME), String)).toBe('hit')
-    expect(await value(NAME)).toBe('Augusta')
-  })
 })
 
-describe.runIf(HAS_POSTGRES)('a cacheQueries query rejects as it would with plain pg', () => {
+describe.runIf(HAS_POSTGRES)('a ReadClient query rejects as it would with plain pg', () => {
   const SILENCE = { what: 'silence', direction: 'replies' } as const
 
   async function connectThroughProxy(more = {}) {

@@ -2,8 +2,7 @@
 import { randomUUID } from 'node:crypto'
 import { memoryLimit, TTLCache } from '@mtaio/core'
 import { followMysql } from '@mtaio/core/mysql'
-import { cacheQueries } from '@mtaio/core/pg'
-import { followPostgres } from '@mtaio/core/postgres'
+import { cachedDriver } from '@mtaio/core/pg'
 import { ManualClock } from '@mtaio/core/testing'
 import { type CreateCacheOptions, createCache } from '@mtaio/distributed'
 import mysql from 'mysql2/promise'
@@ -12,7 +11,7 @@ import { requireRedis } from '#kit/servers/redis-server.js'
 import { startRedisCluster, type Topology } from '#kit/servers/redis-topologies.js'
 import { onBothServers } from '../../integrations/mysql/database.js'
 import { pg } from '../../integrations/pg/cached-pool.js'
-import { BLOG_TABLES, BY_SYNC, eventually, HAS_POSTGRES, usePostgres } from '../../integrations/postgres/database.js'
+import { BY_SYNC, eventually, HAS_POSTGRES, usePostgres } from '../../integrations/postgres/database.js'
 import {
   besideLargeRead,
   expectWithinTwice,
@@ -55,19 +54,18 @@ describe.runIf(HAS_POSTGRES)('on PostgreSQL', () => {
   const postgres = usePostgres()
 
   it('cached query results use at most twice the limit', SLOW, async () => {
-    const { query, url } = await postgres.open()
+    const { url } = await postgres.open()
     const sql = 'select name, repeat($1, 50) as notes from users where id = 1'
     const open = async () => {
       const cache = new TTLCache({ ...memoryLimit(LIMIT), defaultTtl: '1h' })
-      const follower = await followPostgres(cache, { tables: BLOG_TABLES, query, ...BY_SYNC })
-      const { Client, getStats } = cacheQueries(follower, pg, { timeout: '1m' })
-      await follower.sync()
-      const client = new Client({ connectionString: url })
+      const driver = cachedDriver<any>(pg, { connectionString: url, cache, timeout: '1m', ...BY_SYNC })
+      const { ReadClient, getStats } = driver
+      const client = new ReadClient({ connectionString: url })
       await client.connect()
       await eventually(() => client.query(sql, ['first']).then(() => getStats().hits)).toBeGreaterThan(0)
       const close = async () => {
         await client.end()
-        await follower.close()
+        await driver.close()
         expect(cache.getStats().evictions).toBeGreaterThan(0)
         await cache.close()
       }

@@ -10,7 +10,7 @@ import { runDetached } from '#runtime'
 import { systemClock } from '../async/clock.js'
 import { RecentMap } from '../collections/recent-map.js'
 import { FOREVER, LONG_AGO } from '../input/duration.js'
-import type { FollowerAccess } from '../postgres/access.js'
+import type { Queries } from '../postgres/queries.js'
 import { always, type Cacheability, type CacheabilityByRole, decideCacheability, unknown } from './cacheability.js'
 import type { CatalogSnapshot } from './catalog-check.js'
 import type { Problems } from './problems.js'
@@ -69,7 +69,7 @@ export class CacheabilityAnalyzer {
   #bucket = { tokens: MAX_BURST, at: systemClock.now() }
 
   constructor(
-    private readonly queries: FollowerAccess['queries'],
+    private readonly queries: Queries,
     private readonly follower: QueryFollower,
     private readonly problems: Problems,
   ) {}

@@ -5,7 +5,7 @@
 import { CacheConfigError } from '@mtaio/exceptions'
 import type { Cache } from '../cache.js'
 import type { Table } from '../cdc/tables.js'
-import type { FollowerAccess } from '../postgres/access.js'
+import type { Queries } from '../postgres/queries.js'
 import { digestOf } from './digest.js'
 import type { Problems } from './problems.js'
 import { SERVER_SQL, SETTINGS_SQL } from './settings.js'
@@ -77,7 +77,7 @@ export class CatalogCheck {
 
   /** @param tables - The followed tables, used to generate the SQL that setup errors include. */
   constructor(
-    private readonly queries: FollowerAccess['queries'],
+    private readonly queries: Queries,
     private readonly cache: Cache,
     private readonly tables: readonly Table[],
     private readonly problems: Problems,

@@ -29,6 +29,8 @@ export type ClientClass = new (config?: unknown) => PgClient
 interface PgPool {
   /** The class of the connections that the pool opens. */
   Client: unknown
+  /** The pool's copy of its options, which it passes to each client's constructor. */
+  readonly options: object
   connect(callback?: (...args: unknown[]) => unknown): unknown
 }
 
@@ -154,17 +156,21 @@ const AS_TEXT = { rowMode: 'array', types: { getTypeParser: () => (text: string)
 /**
  * Checks that the `pg` module has the internals that the query cache needs.
  *
- * @param argument - How to refer to the `pg` argument in the error message.
  * @throws `CacheConfigError` unless `pg` is a supported version of the JavaScript client.
  */
-export function checkDriver(pg: PgModule, argument: string): Driver {
+export function checkDriver(pg: PgModule): Driver {
   // With `import * as pg`, `utils` is only in the default export.
   const driver = Object(Object(pg).default ?? pg)
   const isJavaScript = typeof driver.Client?.prototype?._handleReadyForQuery === 'function'
   if (isJavaScript && typeof driver.Result === 'function' && typeof driver.utils?.prepareValue === 'function')
     return driver
-  const text = `${argument} must be the pg module, version ${LEAST_VERSION} or later`
+  const text = `the first argument of cachedDriver must be the pg module, version ${LEAST_VERSION} or later`
   throw new CacheConfigError(`${text}, and not pg.native`)
+}
+
+/** Whether a client's config comes from a pool, which adds defaults for these options. @see pg-pool's `index.js` */
+export function isPoolOptions(config: unknown): config is object {
+  return ['max', 'maxUses', 'allowExitOnIdle', 'maxLifetimeSeconds'].every((option) => option in Object(config))
 }
 
 /** Returns a subclass of pg's `Client` that gives its queries to a handler. */

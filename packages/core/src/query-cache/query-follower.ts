@@ -1,7 +1,4 @@
-/**
- * The query cache's interface to change polling. `TimedFollower` polls on a timer, and `OnDemandFollower` polls when
- * reads arrive.
- */
+/** What reads need from the change polling in `on-demand/`. */
 import type { CatalogSnapshot } from './catalog-check.js'
 
 export interface QueryFollower {
@@ -21,8 +18,8 @@ export interface QueryFollower {
    * @param calledAt - When the query was made, according to `systemClock`.
    */
   whyNotRead(tags: readonly string[], calledAt: number): Promise<string | undefined> | string | undefined
-  /** Returns the reason that a result from these tables can't be cached, or `undefined` if it can. */
-  whyNotStored(tags: readonly string[]): string | undefined
+  /** Returns the reason that results can't be cached now, or `undefined` if they can. */
+  whyNotStored(): string | undefined
   /** Called when a pool connection reaches a different server or database than the follower does. Never rejects. */
   noteOtherServer(server: string): Promise<void>
 }

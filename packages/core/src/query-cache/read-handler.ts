@@ -11,12 +11,10 @@ const WRITES = new Set<string | undefined>(['INSERT', 'UPDATE', 'DELETE', 'MERGE
 export class ReadHandler implements Handler {
   readonly #router: Router
 
-  /** @param name - The client's name in error messages. */
   constructor(
     private readonly connection: Connection,
     queryCache: QueryCacheState,
     private readonly caller: Caller,
-    private readonly name: string,
   ) {
     this.#router = new Router(connection, queryCache)
   }
@@ -25,7 +23,7 @@ export class ReadHandler implements Handler {
     const call = new QueryCall(args)
     const word = call.firstWord
     if (!WRITES.has(word)) return this.#router.route(call, this.caller)
-    const error = new CacheConfigError(`${this.name} is read-only: send ${word} through the plain pool`)
+    const error = new CacheConfigError(`ReadClient is read-only: send ${word} through the plain pool`)
     return this.connection.refuse(call, error)
   }
 

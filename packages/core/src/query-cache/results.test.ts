@@ -2,7 +2,7 @@ import { setImmediate as turn } from 'node:timers/promises'
 import { expect, it } from 'vitest'
 import { TTLCache } from '../index.js'
 import { ManualClock } from '../testing/manual-clock.js'
-import { RESULT_DEFAULTS } from './options.js'
+import { DEFAULTS } from './options.js'
 import { Problems } from './problems.js'
 import { QueryResultCache } from './results.js'
 
@@ -11,7 +11,7 @@ it('caches a busy query again after it hung once, with the default timeout', asy
   const cache = new TTLCache({ clock })
   const results = new QueryResultCache(
     cache,
-    RESULT_DEFAULTS,
+    DEFAULTS,
     new Problems({ reportError: (error) => expect.unreachable(`${error}`) }),
   )
   const outcomes: string[] = []

@@ -2,10 +2,15 @@
  * Builds the replacement for the `pg` module. pg runs callbacks in the async context of whichever caller triggered
  * them, so `Client` and `Pool` are subclassed to keep one caller's `cached` scope from leaking to another.
  */
-import type { ClientClass, Driver } from './driver.js'
+import process from 'node:process'
+import { CacheConfigError } from '@mtaio/exceptions'
+import { type ClientClass, type Driver, isPoolOptions } from './driver.js'
 import { inThisContext, type Scopes } from './scopes.js'
 
 type Callback = (...args: unknown[]) => unknown
+
+/** The options of every `driver.Pool`. A pool passes that same object to each client that it creates. */
+const scopedPoolOptions = new WeakSet<object>()
 
 export function scopedModuleOf(driver: Driver, Base: ClientClass, scopes: Scopes): Driver {
   class Client extends Base {
@@ -25,6 +30,7 @@ export function scopedModuleOf(driver: Driver, Base: ClientClass, scopes: Scopes
     constructor(options?: { readonly Client?: unknown }) {
       super(options)
       this.Client = options?.Client ?? ScopedClient
+      scopedPoolOptions.add(this.options)
     }
 
     /**
@@ -37,4 +43,29 @@ export function scopedModuleOf(driver: Driver, Base: ClientClass, scopes: Scopes
   }
 
   return { ...driver, Client: ScopedClient, Pool }
+}
+
+/**
+ * Returns a subclass that fails to connect if pg's own `Pool` created it. That pool runs a queued query in the context
+ * of whoever frees a connection, so a loader could get a stale result and keep it for its entry's whole TTL. Throwing in
+ * the constructor wouldn't work, because the pool also creates clients in its own callbacks.
+ */
+export function refusingPlainPools(Base: ClientClass): ClientClass {
+  return class Client extends Base {
+    readonly #isInPlainPool: boolean
+
+    constructor(config?: unknown) {
+      super(config)
+      this.#isInPlainPool = isPoolOptions(config) && !scopedPoolOptions.has(config)
+    }
+
+    override connect(...args: readonly unknown[]): unknown {
+      if (!this.#isInPlainPool) return super.connect(...args)
+      const error = new CacheConfigError(
+        "cachedDriver's clients can't be used with pg.Pool, which can give a query another caller's stale result: create the pool with driver.Pool",
+      )
+      const [callback] = args
+      return typeof callback === 'function' ? process.nextTick(callback, error) : Promise.reject(error)
+    }
+  }
 }

@@ -1,13 +1,10 @@
 /** Checks that the database can analyze statements, and explains how to fix the setup if it can't. */
 import { CacheConfigError } from '@mtaio/exceptions'
 import type { Table } from '../cdc/tables.js'
-import type { FollowerAccess } from '../postgres/access.js'
 import { PostgresSetupError } from '../postgres/errors.js'
-import { notInstalled } from '../postgres/queries.js'
+import { notInstalled, type Queries } from '../postgres/queries.js'
 import { setupOf } from '../postgres/setup.js'
 import type { Analysis } from './cacheability.js'
-
-type Queries = FollowerAccess['queries']
 
 /**
  * The result of `mtaio.reads_v2` for a statement that it can't parse. `code` is the SQLSTATE, and `message` may contain a

@@ -1,6 +1,6 @@
 /**
  * Caches a query with each way to load pg. Prints its hits before and after a write, as JSON.
- * The arguments say how the follower and `cacheQueries` are loaded, and name the database.
+ * The arguments say how the cache and `cachedDriver` are loaded, and name the database.
  */
 import { createRequire } from 'node:module'
 import pg, * as namespace from 'pg'
@@ -9,8 +9,8 @@ import { args, load } from './load.mjs'
 const require = createRequire(import.meta.url)
 const [queriesWay, connectionString] = args
 const { TTLCache } = await load('@mtaio/core')
-const { followPostgres, postgresSetup } = await load('@mtaio/core/postgres')
-const { cacheQueries } = queriesWay === 'require' ? require('@mtaio/core/pg') : await import('@mtaio/core/pg')
+const { postgresSetup } = await load('@mtaio/core/postgres')
+const { cachedDriver } = queriesWay === 'require' ? require('@mtaio/core/pg') : await import('@mtaio/core/pg')
 
 const tables = { users: [] }
 const plain = new pg.Pool({ connectionString, allowExitOnIdle: true })
@@ -21,16 +21,15 @@ cache.on('error', (error) => {
   console.error(error)
   process.exit(1)
 })
-const db = await followPostgres(cache, { tables, query: (text, values) => plain.query(text, values), maxLag: '1h' })
 
 const printed = {}
-for (const [way, driver] of Object.entries({ default: pg, namespace, required: require('pg') })) {
-  const { Client, getStats } = cacheQueries(db, driver, { timeout: '1m' })
-  const pool = new driver.Pool({ connectionString, Client, allowExitOnIdle: true })
+for (const [way, module] of Object.entries({ default: pg, namespace, required: require('pg') })) {
+  const { driver, ReadClient, sync, getStats } = cachedDriver(module, { connectionString, cache, timeout: '1m' })
+  const pool = new driver.Pool({ connectionString, Client: ReadClient, allowExitOnIdle: true })
   printed[way] = []
   for (const name of ['Ada', 'Grace']) {
     await plain.query('update users set name = $1', [name])
-    await db.sync()
+    await sync()
     const { hits } = getStats()
     let result
     while (getStats().hits === hits) result = await pool.query('select name from users')
