@@ -38,8 +38,12 @@ export type Catalog<State extends TableState = TableState> = ReadonlyMap<string,
 
 /** Reads the change log of one kind of database for change data capture. Only one poll runs at a time. */
 export interface Source<State extends TableState = TableState> {
-  /** Returns the changes to these relations after `since`. It must be safe to poll from the same position again. */
-  poll(since: LogPosition | undefined, relations: readonly string[]): Promise<Poll>
+  /**
+   * Returns the changes to these relations after `since`. It must be safe to poll from the same position again.
+   *
+   * @param isSync - Whether the application called `sync()`, so the poll can't leave any change for a later one.
+   */
+  poll(since: LogPosition | undefined, relations: readonly string[], isSync?: boolean): Promise<Poll>
   /**
    * Returns the table definitions as of `poll`.
    *

@@ -51,6 +51,14 @@ export class Changes<Table> {
     return [...this.#tables.values()].some(({ latest }) => latest === transaction)
   }
 
+  /** Like `of`, but only for `transaction`, which must be the most recent one. */
+  ofTransaction(table: Table, transaction: Position): string[] | null | undefined {
+    const changes = this.#tables.get(table)
+    if (changes?.latest !== transaction) return undefined
+    if (changes.whole === transaction) return null
+    return [...changes.keys].flatMap(([key, changedBy]) => (changedBy === transaction ? [key] : []))
+  }
+
   /**
    * Returns the changed rows' keys (such as `id=7`), `null` if any row may have changed, or `undefined` if the table is
    * unchanged.

@@ -2,6 +2,7 @@
  * Binary log positions and their string encoding. Shared caches store these strings in cursors, so the format must stay
  * compatible.
  */
+import type { Repeats } from '../slow-commits.js'
 
 /** A position in the binary log, which is a series of numbered files such as `binlog.000007`. */
 export interface Position {
@@ -25,7 +26,8 @@ export interface Bookmark {
   readonly isSettled: boolean
 }
 
-export const SNAPSHOT: RegExp = /^(settled|unsettled) (\d+) (\d*) (.+)$/
+/** A bookmark, followed by a line of JSON if any invalidations still have to be repeated. */
+export const SNAPSHOT: RegExp = /^(settled|unsettled) (\d+) (\d*) (.+)(?:\n([^\n]+))?$/
 
 /** Compares two positions in log order. Returns a negative number if `a` comes first, and 0 if they're equal. */
 export function compare(a: Position, b: Position): number {
@@ -34,8 +36,9 @@ export function compare(a: Position, b: Position): number {
   return a.file.length - b.file.length || (a.file < b.file ? -1 : 1)
 }
 
-export function snapshotOf({ position: { file, offset, createdAt }, isSettled }: Bookmark): string {
-  return `${isSettled ? 'settled' : 'unsettled'} ${offset} ${createdAt ?? ''} ${file}`
+export function snapshotOf({ position: { file, offset, createdAt }, isSettled }: Bookmark, repeats: Repeats): string {
+  const bookmark = `${isSettled ? 'settled' : 'unsettled'} ${offset} ${createdAt ?? ''} ${file}`
+  return Object.keys(repeats).length === 0 ? bookmark : `${bookmark}\n${JSON.stringify(repeats)}`
 }
 
 /** Parses a stored position, which must match the `SNAPSHOT` pattern. */
@@ -43,4 +46,8 @@ export function bookmarkOf(snapshot: string): Bookmark {
   const [, state, offset, createdAt, file = ''] = SNAPSHOT.exec(snapshot)!
   const position = { file, offset: Number(offset), createdAt: createdAt ? Number(createdAt) : undefined }
   return { position, isSettled: state === 'settled' }
+}
+
+export function repeatsOf(snapshot: string): Repeats {
+  return JSON.parse(SNAPSHOT.exec(snapshot)![5] ?? '{}')
 }
