@@ -11,7 +11,6 @@ import { openCache } from '#kit/clients/open-cache.js'
 import { FaultProxy } from '#kit/faults/fault-proxy.js'
 import { openGatedCache, turnsOfTheLoop } from '#kit/faults/gated-store.js'
 import { type RedisServer, requireRedis, startRedisServer } from '#kit/servers/redis-server.js'
-import { command } from '#kit/servers/redis-topologies.js'
 import { deferred } from '../../../packages/core/src/testing/contract/assert.js'
 
 const BYSTANDERS = Array.from({ length: 20 }, (_, i) => `user:${i}`)
@@ -148,17 +147,12 @@ describe.runIf(requireRedis())('on Redis', () => {
     },
   )
 
-  /** Blocks the value that a refresh sends after it has told the earlier ones to yield. */
+  /** Blocks the next value that's sent through the proxy. */
   function holdValue(proxy: FaultProxy, namespace: string) {
     const silence = { what: 'silence', direction: 'requests' } as const
-    const hold = { isHeld: false, looks: 0, end: () => proxy.end(silence) }
-    let isNoted = false
+    const hold = { isHeld: false, end: () => proxy.end(silence) }
     proxy.refuse = (sent) => {
-      const isWrite = sent[0].startsWith('EVAL')
-      if (!isWrite && sent.some((word) => word.includes('//replaced:'))) hold.looks++
-      // The note may take several commands, so only the value that follows it is held.
-      isNoted ||= isWrite && sent.some((word) => word.includes('//refreshed:'))
-      if (hold.isHeld || !isNoted || !sent.includes(`${namespace}:k`)) return undefined
+      if (hold.isHeld || !sent[0].startsWith('EVAL') || !sent.includes(`${namespace}:k`)) return undefined
       hold.isHeld = true
       proxy.begin(silence)
       return undefined
@@ -166,43 +160,23 @@ describe.runIf(requireRedis())('on Redis', () => {
     return hold
   }
 
-  /** Starts three refreshes. The second one tells the first to yield, and then the proxy blocks its value. */
-  async function holdSecondOfThree() {
+  it("a forced load replaces the old value while a later one's client stalls, and doesn't block later loads", async () => {
     const { near, far, proxy, options } = await openClients()
     const hold = holdValue(proxy, options.namespace)
     const [first, second, third] = [await beginRefresh(near), await beginRefresh(far), await beginRefresh(near)]
     const storing = second('second')
-    await expect.poll(() => command(server, 'EXISTS', `${options.namespace}//refreshed:k`), { timeout: 20_000 }).toBe(1)
-    const release = (): Promise<void> => {
-      hold.end()
-      return storing
-    }
-    return { near, first, third, release }
-  }
-
-  it('a forced load that yields to a later one returns only after the later value is stored', async () => {
-    const { near, first, third, release } = await holdSecondOfThree()
-    const read = first('first').then(() => near.get('k'))
-    await Promise.race([read, sleep(50)])
-    await release()
-    expect(await read).toBe('second')
-    await third('third')
-    expect(await near.get('k')).toBe('third')
-    await expectBystanders(near)
-  })
-
-  it('a forced load that yields to a stalled client deletes the old value without blocking later loads', async () => {
-    const { near, first, third, release } = await holdSecondOfThree()
+    await expect.poll(() => hold.isHeld, { timeout: 20_000 }).toBe(true)
     await first('first')
-    expect(await near.get('k')).toBeUndefined()
-    await release()
+    expect(await near.get('k')).toBe('first')
+    hold.end()
+    await storing
     expect(await near.get('k')).toBe('second')
     await third('third')
     expect(await near.get('k')).toBe('third')
     await expectBystanders(near)
   })
 
-  it("a forced load doesn't wait for a later one whose value was discarded because of deleteByTag", async () => {
+  it("a forced load that deleteByTag discards removes an earlier one's value, and doesn't block later loads", async () => {
     const { near, far, proxy, options } = await openClients()
     const hold = holdValue(proxy, options.namespace)
     const [first, second] = [await beginRefresh(far), await beginRefresh(far, 'k', { tags: ['t'] })]
@@ -215,15 +189,12 @@ describe.runIf(requireRedis())('on Redis', () => {
       turnsOfTheLoop(1).then(() => second('second')),
     ])
     await expect.poll(() => hold.isHeld, { timeout: 20_000 }).toBe(true)
-    // Starting another refresh makes the server reject the first value too.
     const fourth = await beginRefresh(near)
     await near.deleteByTag('t')
     hold.end()
     await ending
     const afterwards = await near.get('k')
     await Promise.all([third('third'), fourth('fourth')])
-    // A refresh that waits for a result that never arrives polls 15 times.
-    expect(hold.looks).toBeLessThan(10)
     expect([afterwards, await far.get('k')]).toEqual([undefined, 'fourth'])
     await expectBystanders(near)
   })

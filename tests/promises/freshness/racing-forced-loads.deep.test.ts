@@ -11,8 +11,7 @@ it('keeps the later value when two forced loads of a missing key race on its rep
         new Promise<string>((resolve) => void testbed.time.schedule(() => resolve(value), at - testbed.time.now))
       const first = earlier.getOrSet(key, loadUntil(endsAt, 'earlier'), { force: true })
       await testbed.sleep(100)
-      // The earlier load needs three round trips to store its value, because the later one has already started.
-      const second = later.getOrSet(key, loadUntil(endsAt + 5 + (round % 5), 'later'), { force: true })
+      const second = later.getOrSet(key, loadUntil(endsAt + (round % 5), 'later'), { force: true })
       await Promise.all([first, second])
       expect(await earlier.with({ consistency: 'all' }).get(key)).toBe('later')
     }

@@ -59,13 +59,20 @@ const version = fc
     fc.constantFrom(0, 1, 2, 1500),
     fc.constantFrom(0, 0, 1),
     fc.constantFrom(7, 2 ** 31),
-    fc.constantFrom(0, 0xffff),
+    // The last four bits are the version's kind: a write, a load, a refresh, an expiry, or an increment.
+    fc.constantFrom(0, 0, 1, 3, 0x13, 4, 0x0f, 0xffff),
   )
   .map(([ms, counter, writer, edition]) => makeVersion(NOW + ms, counter, writer, edition))
 const expected = fc.oneof(fc.constant(undefined), fc.constant(undefined), fc.constant(NO_VERSION), version)
 const ttl = fc.constantFrom(0, HOUR, 3 * HOUR)
 const expiresAt = fc.constantFrom(FOREVER, NOW + 1, NOW + HOUR / 2, NOW + 5 * HOUR)
-const flags = fc.constantFrom(0, 0, Flag.RESTAMPS, Flag.REPLACES_ANYWAY)
+/** The other flags follow from an operation's expected version, fence, and temporary key. */
+const FREE_FLAGS = Object.values(Flag).filter((flag) => (flag & (Flag.EXPECTS | Flag.FENCED | Flag.MOVED)) === 0)
+const flags = fc.oneof(
+  fc.constant(0),
+  fc.constantFrom(...FREE_FLAGS),
+  fc.subarray(FREE_FLAGS).map((chosen) => chosen.reduce<number>((all, flag) => all | flag, 0)),
+)
 const group = fc.constantFrom<MarkerGroup[]>(
   ...Object.values(GROUPS),
   { spaces: [ROOT], tags: ['tag 2'], watched: [] },
@@ -86,10 +93,10 @@ const store = fc
     const markers = GROUPS[key]!
     return { ...storeOperation(key, entryWith({ ...contents, tags: markers.tags }), version, markers, ttl), ...rest }
   })
-const tombstone = fc.record({ key, entry: fc.constantFrom(DELETION, GAP), version, ttl, expected }).map(
-  ({ key, entry, version, ttl, expected }): ScriptOperation => ({
+const tombstone = fc.record({ key, entry: fc.constantFrom(DELETION, GAP), version, ttl, expected, flags }).map(
+  ({ key, entry, version, ttl, ...rest }): ScriptOperation => ({
     ...storeOperation(key, entry, version, NO_MARKERS, ttl),
-    expected,
+    ...rest,
   }),
 )
 const checkOrRemove = fc
@@ -113,8 +120,12 @@ const maintenance = fc
     version,
     group,
     fc.constantFrom(HOUR, 3 * HOUR),
+    flags,
   )
-  .map(([action, version, markers, ttl]) => markerOperation(action, 'unused', version, markers, ttl))
+  .map(([action, version, markers, ttl, flags]) => ({
+    ...markerOperation(action, 'unused', version, markers, ttl),
+    flags,
+  }))
 const logPrefix = fc.tuple(fc.constantFrom('a', 'b'), fc.constantFrom(5, 9)).map(([prefix, ttl]): ScriptOperation => {
   return { action: Opcode.logPrefix, key: 'log', envelope: encodePrefix(prefix), ttl, markers: NO_MARKERS }
 })
@@ -227,10 +238,11 @@ function show(command: Command): string {
 /** Plain sets and fills, which take `APPLY`'s fast path unless an operation in between prevents it. */
 const plainStores = group.chain((usual) => {
   const markers = fc.oneof({ weight: 3, arbitrary: fc.constant(usual) }, group)
+  const onConflict = fc.constantFrom(0, Flag.KEEPS_OLDER, Flag.OVER_REFRESHES, Flag.KEEPS_OLDER | Flag.OVER_REFRESHES)
   const operation = fc
-    .record({ key, contents, version, ttl, expected, markers })
-    .map(({ key, contents, version, ttl, expected, markers }): ScriptOperation => {
-      const flags = (expected === undefined ? Flag.REPLACES_ANYWAY : 0) | (ttl === HOUR ? Flag.KEEPS_OLDER : 0)
+    .record({ key, contents, version, ttl, expected, markers, onConflict })
+    .map(({ key, contents, version, ttl, expected, markers, onConflict }): ScriptOperation => {
+      const flags = (expected === undefined ? Flag.REPLACES_ANYWAY : 0) | onConflict
       const entry = entryWith({ ...contents, tags: markers.tags })
       return { ...storeOperation(key, entry, version, markers, ttl), expected, flags }
     })
@@ -279,6 +291,17 @@ const rivalRecords = fc
       return (isSlotted) => [applyCommand([operation], { isAtomic, ...rulesOf(isSlotted) })]
     }),
   )
+
+/** Results of forced loads meet records of every kind, which they don't expect. */
+const rivalRefreshes = some(
+  fc
+    .tuple(fc.constantFrom(entryWith({}), DELETION, GAP), version)
+    .map(([entry, version]) => storeOperation('plain', entry, version, GROUPS.plain!))
+    .chain((operation) =>
+      fc.constantFrom(operation, { ...operation, expected: NO_VERSION, flags: Flag.OVER_REFRESHES }),
+    ),
+  10,
+).map(oneByOne)
 
 /** Increments that also set their counter's TTL. */
 const touchingIncrements = some(
@@ -346,6 +369,7 @@ const anyHistory = fc.oneof(
   { weight: 5, arbitrary: plainStores },
   { weight: 1, arbitrary: rivalSweeps },
   { weight: 1, arbitrary: rivalRecords },
+  { weight: 2, arbitrary: rivalRefreshes },
   { weight: 1, arbitrary: longLists },
 )
 

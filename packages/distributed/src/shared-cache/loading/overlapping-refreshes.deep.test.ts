@@ -122,10 +122,10 @@ describe.each(KINDS)('forced loads that overlap %s', (_, open) => {
     expect(await a.get('k')).toBeUndefined()
   })
 
-  it('stop coalescing new callers into the earlier load once a later one has started', async () => {
+  it('stop coalescing new callers into the earlier load once a later one has finished', async () => {
     const [a, b] = await open()
     const [earlier, later] = [await begin(a, 'k'), await begin(b, 'k')]
-    await later.fail()
+    await later.end(undefined)
     expect(await a.getOrSet('k', () => 'own')).toBe('own')
     await earlier.end('earlier')
     expect(await a.get('k')).toBe('own')
