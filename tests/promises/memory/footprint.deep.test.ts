@@ -63,8 +63,8 @@ const WRITES: [name: string, kinds: string[], write: Write][] = [
   ['a load that loses to a delete', ['tombstone'], load({}, remove)],
   ['a load that loses to an invalidation', ['tombstone', 'tag'], load(TAGGED, invalidate)],
   ['a batch that loses', ['entry'], (a, v, b) => a.getOrSetMany(['k'], () => b.set('k', v).then(() => ({ k: v })))],
-  ['a forced load', ['entry'], onEntry(load(FORCE))],
-  ['a forced load that loses', ['entry', 'refreshed', 'replaced'], onEntry(load(FORCE, load(FORCE)))],
+  ['a forced load', ['entry', 'ticket'], onEntry(load(FORCE))],
+  ['a forced load that loses', ['entry', 'ticket'], onEntry(load(FORCE, load(FORCE)))],
   ['a background refresh that loses', ['entry'], loseRefresh],
   ['loads under a lease', ['entry'], racing(load({ singleFlight: 'cluster' }))],
   ['racing adds', ['entry'], racing((a, v) => a.add('k', v))],
@@ -79,7 +79,8 @@ const WRITES: [name: string, kinds: string[], write: Write][] = [
   ['a delete of a missing key', ['tombstone'], remove],
   ['invalidations of an unused tag', ['tag'], racing(invalidate)],
   ['deleteByPrefix', ['tombstone', 'prefixes'], onEntry((a) => a.deleteByPrefix('k'))],
-  ['clear', [], onEntry((a) => a.clear())],
+  // In a Redis Cluster, a recent entry leaves a brief tombstone.
+  ['clear', ['tombstone'], onEntry((a) => a.clear())],
 ]
 
 /** The keys that belong to the cache or a namespace, rather than to a write. See `redis/format/keys.ts`. */
