@@ -40,6 +40,15 @@ async function serve(caches: Cache[], vary?: string) {
 }
 
 describe.each(KINDS)('undici over %s', (kind) => {
+  it("misses on an earlier release's response that isn't public, because it may belong to another user", async () => {
+    const caches = await open(kind)
+    const { url, first } = await serve(caches)
+    const times = { cachedAt: Date.now(), staleAt: Date.now() + 600_000, deleteAt: Date.now() + 600_000 }
+    const old = { statusCode: 200, headers: {}, body: Buffer.from('for Grace'), ...times }
+    await caches[0].namespace('undici').set(`GET ${url}/a`, { ...old, cacheControlDirectives: { 'max-age': 600 } })
+    expect(await first('/a')).toBe('version 1')
+  })
+
   describe.each([
     ['/a', undefined],
     ['/a', 'Authorization'],
@@ -76,7 +85,14 @@ describe.each(KINDS)('undici over %s', (kind) => {
       const [responses, key] = [caches[0].namespace('undici'), `GET ${url}${path.replace('{', '%7B')}`]
       const [cachedAt, end] = [Date.now(), Date.now() + 600_000]
       const times = { cachedAt, staleAt: end, deleteAt: end }
-      const old = { statusCode: 200, statusMessage: 'OK', headers: {}, body: Buffer.from('earlier'), ...times }
+      const old = {
+        statusCode: 200,
+        statusMessage: 'OK',
+        headers: {},
+        body: Buffer.from('earlier'),
+        ...times,
+        cacheControlDirectives: { public: true },
+      }
       const options = { tags: [url + path] }
       if (vary) {
         await responses.set(key, { variesBy: ['authorization'] }, options)
@@ -104,6 +120,62 @@ describe.each(KINDS)('WebCacheStorage over %s', (kind) => {
   const url = 'https://example.com/a'
   const by = (accept: string, target = url) => new Request(target, { headers: { accept } })
   const varying = (text: string) => new Response(text, { headers: { vary: 'accept' } })
+
+  describe.each<[string, (storage: WebCacheStorage) => Promise<unknown>]>([
+    ['the web cache', (storage) => storage.delete('v1')],
+    ['the URL', async (storage) => (await storage.open('v1')).delete(`${url}?b`)],
+    ['the path', async (storage) => (await storage.open('v1')).delete(url, { ignoreSearch: true })],
+  ])('when another client deletes %s', (_name, remove) => {
+    it("discards the response of a request in flight, but keeps a later request's", async () => {
+      const [first, second] = (await open(kind)).map((cache) => new WebCacheStorage(cache))
+      const [slow, later] = [await first!.open('v1'), await first!.open('v1')]
+      await slow.match(`${url}?b`)
+      await remove(second!)
+      await later.match(`${url}?b`)
+      await later.put(`${url}?b`, new Response('new'))
+      await slow.put(`${url}?b`, new Response('old'))
+      expect(await (await later.match(`${url}?b`))?.text()).toBe('new')
+    })
+  })
+
+  it('stores a response in flight when another URL or web cache is deleted', async () => {
+    const storage = new WebCacheStorage((await open(kind))[0])
+    const web = await storage.open('v1')
+    await web.match(url)
+    await Promise.all([web.delete(`${url}?b`), storage.delete('v2')])
+    await web.put(url, new Response('kept'))
+    expect(await (await web.match(url))?.text()).toBe('kept')
+  })
+
+  it("doesn't store the response of an add that was in flight during a delete", async () => {
+    const gate = new Gate()
+    const origin = await listen((_, response) => void gate.pass().then(() => response.end('old')))
+    const [first, second] = (await open(kind)).map((cache) => new WebCacheStorage(cache))
+    const web = await first!.open('v1')
+    const adding = web.add(origin)
+    await gate.reached
+    await second!.delete('v1')
+    gate.open()
+    await adding
+    expect([await web.match(origin), await second!.has('v1')]).toEqual([undefined, false])
+  })
+
+  it("doesn't return the personal responses or cookies that an earlier release stored", async () => {
+    const [cache] = await open(kind)
+    const cookie = ['set-cookie', 'session=ada']
+    const stored = {
+      cookie: [cookie],
+      private: [['cache-control', 'private']],
+      public: [['cache-control', 'public'], cookie],
+    }
+    for (const [path, headers] of Object.entries(stored)) {
+      const old = { url: `${url}/${path}`, varies: [], status: 200, statusText: '', headers, body: null }
+      await cache.namespace('caches').namespace('=v1').set(old.url, old)
+    }
+    const web = await new WebCacheStorage(cache).open('v1')
+    expect([await web.match(`${url}/cookie`), await web.match(`${url}/private`)]).toEqual([undefined, undefined])
+    expect((await web.matchAll()).map(({ headers }) => [...headers])).toEqual([[['cache-control', 'public']]])
+  })
 
   it("doesn't resurrect a Vary variant that was deleted after the URL's index was evicted", async () => {
     const [cache] = await open(kind)

@@ -1,7 +1,7 @@
 /** The Hono recipe in docs/frameworks.md, with the routes that an application would add. */
 import type { Cache } from '@mtaio/core'
 import type { WebCacheStorage } from '@mtaio/core/http'
-import type { Hono } from 'hono'
+import type { Context, Hono } from 'hono'
 import { afterEach, describe, expect, it } from 'vitest'
 import { KINDS, sharedCaches, startDistantRedis } from '../adapters/shared-cache.js'
 import { loadRecipe } from './framework-recipe.js'
@@ -30,6 +30,26 @@ describe.each(KINDS)('the Hono recipe with %s', (kind) => {
       const response = await app.request(path, { headers: cookie ? { cookie } : {} })
       expect(await response.text()).toBe(cookie ?? 'anonymous')
     }
+  })
+
+  it("a request in flight doesn't undo another server's caches.delete", async () => {
+    const [cache, other] = await caches.open(kind)
+    const { storage } = start(other)
+    const append = 'export { app, publicCache }'
+    const { app, publicCache } = loadRecipe<any>('hono/cache', { shared: cache, append })
+    let price = 10
+    app.get('/price', publicCache, async (c: Context) => {
+      const response = c.json(price)
+      if (price === 10) {
+        price = 20
+        await storage.delete('products')
+      }
+      return response
+    })
+    const read = async () => (await app.request('/price')).json()
+    expect([await read(), await read()]).toEqual([10, 20])
+    price = 30
+    expect(await read()).toBe(20)
   })
 
   it('caches.delete removes the responses, and keeps other web caches and sessions', async () => {
