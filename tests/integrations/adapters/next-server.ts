@@ -25,13 +25,13 @@ export function serverOver(cache: Cache, context: object = {}, create = createCa
 }
 
 /** The files of a build with one page, `/built`, and what Next.js passes to a handler to find them. */
-export async function build(id = 'first') {
+export async function build(id = 'first', tags = 'built') {
   const distDir = await mkdtemp(join(tmpdir(), 'mtaio-next-'))
   onTestFinished(() => rm(distDir, { recursive: true }))
   const serverDistDir = join(distDir, 'server')
   await mkdir(join(serverDistDir, 'app'), { recursive: true })
   await writeFile(join(distDir, 'BUILD_ID'), id)
-  const meta = JSON.stringify({ headers: { 'x-next-cache-tags': 'built' } })
+  const meta = JSON.stringify({ headers: { 'x-next-cache-tags': tags } })
   for (const [name, text] of Object.entries({ html: 'of the build', rsc: '', meta })) {
     await writeFile(join(serverDistDir, `app/built.${name}`), text)
   }

@@ -1,6 +1,6 @@
 /** Real Next.js servers over the handlers of `@mtaio/core/next`, with a local cache and with Redis. Needs `npm run build`. */
 import { execFileSync } from 'node:child_process'
-import { readFileSync } from 'node:fs'
+import { readFileSync, rmSync } from 'node:fs'
 import { createServer, type ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -127,7 +127,10 @@ describe.each(KINDS)('Next.js servers over %s', (kind) => {
     last = servers.at(-1)!
   })
 
-  it.each(['/built/kept', '/built-old/kept', '/feed'])('%s is served from the prerendered build', async (path) => {
+  // Only Redis has a revalidation log that predates the build, so only there can a tagged page be trusted.
+  const kept = kind === 'Redis' ? '/built/kept' : '/built/untagged'
+
+  it.each([kept, '/built-old/kept', '/feed'])('%s is served from the prerendered build', async (path) => {
     const built = await read(first, path)
     expect(built).toMatch(/^build /)
     await revalidate(last, 'tag=unrelated')
@@ -136,8 +139,8 @@ describe.each(KINDS)('Next.js servers over %s', (kind) => {
   })
 
   it('prerendered routes serve their navigation and prefetch payloads, headers, and fallbacks', async () => {
-    const built = await read(first, '/built/kept')
-    const payload = async (headers: Record<string, string>) => (await fetch(`${first}/built/kept`, { headers })).text()
+    const built = await read(first, kept)
+    const payload = async (headers: Record<string, string>) => (await fetch(first + kept, { headers })).text()
     expect(await payload({ rsc: '1' })).toContain(built)
     const segment = '/built/$d$name/__PAGE__'
     const prefetch = { rsc: '1', 'next-router-prefetch': '1', 'next-router-segment-prefetch': segment }
@@ -164,7 +167,24 @@ describe.each(KINDS)('Next.js servers over %s', (kind) => {
     await revalidate(first, 'tag=built-restart')
     const restarted = await start(kind)
     expect(await read(restarted, '/built/restart')).toMatch(/^server /)
-    expect(await read(restarted, '/built/kept')).toMatch(/^build /)
+    expect(await read(restarted, kept)).toMatch(/^build /)
+  })
+
+  it('after the cache restarts empty, a revalidated page is regenerated, and untagged pages stay', async () => {
+    await read(first, '/revalidate?tag=built-emptied')
+    await expect.poll(() => read(first, '/built/emptied'), PATIENCE).toMatch(/^server /)
+    // A new container has only the build's files.
+    rmSync(`${folder}/.next/server/mtaio-revalidated`, { recursive: true, force: true })
+    const empty = kind === 'Redis' ? await startDistantRedis() : undefined
+    onTestFinished(() => empty?.stop())
+    const restarted = await start(kind, folder, empty?.address)
+    const untagged = () =>
+      Promise.all(['/built/untagged', '/built-old/kept', '/feed'].map((path) => read(restarted, path)))
+    const built = await untagged()
+    await expect.poll(() => read(restarted, '/built/emptied'), PATIENCE).toMatch(/^server /)
+    expect(await settled(restarted, '/built/emptied')).toMatch(/^server /)
+    expect(await untagged()).toEqual(built)
+    for (const page of built) expect(page).toMatch(/^build /)
   })
 
   it('edge runtime routes share and revalidate cached data', async () => {
@@ -394,6 +414,24 @@ describe.runIf(KINDS.includes('Redis'))('Next.js servers that share one Redis', 
       await expect.poll(() => read(last, `/built/${trouble}-path`), PATIENCE).toMatch(/^server /)
     },
   )
+
+  it("a page that's regenerated while Redis is full doesn't stay the build's version", async () => {
+    const full = await startDistantRedis()
+    const cache = new DistributedCache({ nodes: full.address, operationTimeout: '20s' })
+    onTestFinished(() => cache.close().then(full.stop))
+    const server = await start('Redis', folder, full.address)
+    let open = () => {}
+    gate = new Promise((resolve) => (open = resolve))
+    onTestFinished(() => open())
+    const runsBefore = runs
+    expect(await read(server, '/timed')).toMatch(/^build /)
+    await expect.poll(() => runs, PATIENCE).toBe(runsBefore + 1)
+    await fillMemory(full.server)
+    // Each revalidation on a full server deletes a shard of the log. This has the effect of many.
+    await cache.namespace('next-log').deleteMany(many(256, 'shard:'))
+    open()
+    await expect.poll(() => read(server, '/timed'), PATIENCE).toMatch(/^server /)
+  })
 
   it('pages are rendered uncached while Redis is down, and only one warning is logged', async () => {
     const server = await start('Redis')

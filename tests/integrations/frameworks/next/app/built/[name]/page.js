@@ -1,13 +1,12 @@
 import { unstable_cache } from 'next/cache'
 
 export const dynamicParams = false
-export const generateStaticParams = () =>
-  ['kept', 'tag', 'stale', 'path', 'restart', 'away-tag', 'away-path', 'full-tag', 'full-path', 'unread'].map(
-    (name) => ({ name }),
-  )
+const NAMES = ['kept', 'tag', 'stale', 'path', 'restart', 'unread', 'untagged', 'emptied']
+const IN_TROUBLE = ['away-tag', 'away-path', 'full-tag', 'full-path']
+export const generateStaticParams = () => [...NAMES, ...IN_TROUBLE].map((name) => ({ name }))
 
 export default async function Page({ params }) {
   const { name } = await params
-  await unstable_cache(async () => name, [name], { tags: [`built-${name}`] })()
+  if (name !== 'untagged') await unstable_cache(async () => name, [name], { tags: [`built-${name}`] })()
   return <p>{`${process.env.PHASE} ${crypto.randomUUID()}`}</p>
 }
