@@ -24,7 +24,7 @@ export async function mtaio(backends: Backends, follower: 'own connection' | 'sh
 
   return {
     sessionStore: new SessionStore(cache.with({ timeout: SESSION_TIMEOUT_SECONDS })),
-    rateLimitStore: new RateLimitStore(cache),
+    rateLimitStore: new RateLimitStore(cache, { prefix: 'rl:' }),
     product,
     page: (id) => cache.getOrSet(`page:${id}`, () => composePage({ product, reviews }, id, productCount)),
     async changeProduct(_id, transaction) {

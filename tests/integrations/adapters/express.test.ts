@@ -105,7 +105,14 @@ describe.each<[string, () => Cache]>([
   it('count each concurrent request once toward a shared rate limit', async () => {
     const limited = () => {
       const app = express()
-      app.use(rateLimit({ windowMs: 3_600_000, limit: 60, store: new RateLimitStore(open()), legacyHeaders: true }))
+      app.use(
+        rateLimit({
+          windowMs: 3_600_000,
+          limit: 60,
+          store: new RateLimitStore(open(), { prefix: 'rl:' }),
+          legacyHeaders: true,
+        }),
+      )
       app.get('/', (_, response) => void response.send('ok'))
       return listen(app)
     }
@@ -161,7 +168,11 @@ describe.each<[string, string, () => Promise<[Cache, stop: () => Promise<unknown
     const [cache, stop] = await open()
     const app = express()
     app.use(
-      rateLimit({ store: new RateLimitStore(cache), passOnStoreError, logger: { warn() {}, error() {} } as never }),
+      rateLimit({
+        store: new RateLimitStore(cache, { prefix: 'rl:' }),
+        passOnStoreError,
+        logger: { warn() {}, error() {} } as never,
+      }),
     )
     app.get('/', (_, response) => void response.send('ok'))
     const { url } = await listen(app)

@@ -50,7 +50,7 @@ describe.each(KINDS)('express-rate-limit over %s', (kind) => {
     ['very long', 'a'.repeat(70_000)],
     ['half of a surrogate pair', '\ud800'],
   ])('limits a client whose key is %s, even with passOnStoreError', async (_name, key) => {
-    const store = new RateLimitStore((await open(kind))[0])
+    const store = new RateLimitStore((await open(kind))[0], { prefix: 'rl:' })
     const app = express()
     app.use(rateLimit({ store, limit: 1, passOnStoreError: true, keyGenerator: () => key }))
     app.use((_, response) => void response.end())
@@ -60,7 +60,7 @@ describe.each(KINDS)('express-rate-limit over %s', (kind) => {
 
   it('with skipSuccessfulRequests, decrements the counter before counting the next request', async () => {
     const app = express()
-    const store = new RateLimitStore((await open(kind))[0])
+    const store = new RateLimitStore((await open(kind))[0], { prefix: 'rl:' })
     app.use(rateLimit({ store, limit: 1, skipSuccessfulRequests: true }))
     app.use((_, response) => void response.end())
     const url = await listen(app)
@@ -70,7 +70,7 @@ describe.each(KINDS)('express-rate-limit over %s', (kind) => {
   })
 
   it('ignores decrements of a missing counter, so the next window allows no extra requests', async () => {
-    const [first, second] = (await open(kind)).map((cache) => new RateLimitStore(cache))
+    const [first, second] = (await open(kind)).map((cache) => new RateLimitStore(cache, { prefix: 'rl:' }))
     const late = Array.from({ length: 5 }, () => first!.decrement('a'))
     await Promise.all(late)
     expect(await first!.get('a')).toBeUndefined()

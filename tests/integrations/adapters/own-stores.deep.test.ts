@@ -78,7 +78,9 @@ const TTLS = [0, undefined, null, Number.NaN, Number.POSITIVE_INFINITY, -1, 1e6,
 
 for (const [major, namespace] of Object.keys(KEYVS).flatMap((major) => ['', 'a:b/ü'].map((name) => [major, name]))) {
   const open = (cache?: Cache) => {
-    const keyv = new KEYVS[major]({ ...(cache && { store: new KeyvStore(cache) }), ...(namespace && { namespace }) })
+    // Both versions use the same Keyv namespace, so keep one's leftovers out of the other's iteration.
+    const store = cache && new KeyvStore(cache.namespace(`keyv-${major}`))
+    const keyv = new KEYVS[major]({ ...(store && { store }), ...(namespace && { namespace }) })
     return keyv.on('error', () => {})
   }
   const sorted = async (keyv: any) => {
@@ -159,7 +161,7 @@ answersAlike('unstorage', (cache) => createStorage(cache && { driver: cacheDrive
 })
 
 const limitStore = (cache?: Cache) => {
-  const store = cache ? new RateLimitStore(cache) : new LimitStore()
+  const store = cache ? new RateLimitStore(cache, { prefix: 'rl:' }) : new LimitStore()
   store.init({ windowMs: 60_000 } as never)
   return store
 }
@@ -255,13 +257,13 @@ answersAlike(
     'misses after a body fails midstream': inCache((cache) => cache.match(`${url}/broken`)),
     'stores a 204 response': inCache((cache) => cache.put(`${url}/none`, new Response(null, { status: 204 }))),
     'finds a 204 response': inCache((cache) => cache.match(`${url}/none`)),
-    'keeps Set-Cookie headers separate': inCache(async (cache) => {
+    'keeps repeated headers': inCache(async (cache) => {
       const headers: [string, string][] = [
-        ['set-cookie', 'a=1'],
-        ['set-cookie', 'b=2'],
+        ['link', '<a>'],
+        ['link', '<b>'],
       ]
-      await cache.put(`${url}/cookies`, new Response('', { headers }))
-      return cache.match(`${url}/cookies`)
+      await cache.put(`${url}/links`, new Response('', { headers }))
+      return cache.match(`${url}/links`)
     }),
     'stores variants': inCache(async (cache) => {
       for (const accept of ['x', 'y'])

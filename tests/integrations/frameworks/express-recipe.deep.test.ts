@@ -90,3 +90,21 @@ describe.runIf(KINDS.includes('Redis'))('the Express recipe on Redis', () => {
     expect(await after('/me', cookie)).toMatchObject({ status: 200, body: 'anonymous' })
   })
 })
+
+it("a second limiter is refused without a prefix, and with one, can't extend the first one's limit", async () => {
+  const [shared] = await caches.open('TTLCache')
+  const load = (options: string) => {
+    const append = `
+      app.get('/search', rateLimit({ limit: 5, windowMs: 1, store: new RateLimitStore(cache, ${options}) }), (_, response) => response.end())
+      ${ROUTES}`
+    return loadRecipe<{ app: RequestListener }>('express-rate-limit', { shared, append }).app
+  }
+  expect(() => load('undefined')).toThrow('needs a prefix')
+  const url = await listen(load("{ prefix: 'search:' }"))
+  const statuses: number[] = []
+  for (let time = 0; time < 4; time++) {
+    await fetch(`${url}/search`)
+    statuses.push((await fetch(`${url}/login/ada`)).status)
+  }
+  expect(statuses).toEqual([200, 200, 429, 429])
+})

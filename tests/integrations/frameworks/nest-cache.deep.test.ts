@@ -53,10 +53,13 @@ describe.each(['TTLCache', 'DistributedCache'])('a NestJS application that cache
     expect(await get('disconnect')).toEqual({ alive: true })
   })
 
-  it('serves requests uncached and without rate limiting when the cache is unavailable', async () => {
+  it('serves requests uncached, and limits them in the process, when the cache is unavailable', async () => {
     await (kind === 'TTLCache' ? get('close') : node.stop())
     const runs = [(await get('cached/9')).run, (await get('cached/9')).run] as number[]
     expect(runs[1]).toBe(runs[0]! + 1)
-    for (let time = 0; time < 4; time++) expect((await request('limited')).status).toBe(200)
+    for (let time = 0; time < 4; time++) expect((await request('limited')).status).toBe(429)
+    const statuses: number[] = []
+    for (let time = 0; time < 5; time++) statuses.push((await request('limited-too')).status)
+    expect(statuses).toEqual([200, 200, 200, 429, 429])
   })
 })

@@ -3,6 +3,7 @@ import { createRequire } from 'node:module'
 import { NestThrottlerStorage } from '@mtaio/core/rate-limit'
 import { DistributedCache } from '@mtaio/distributed'
 import { describe, expect, it, onTestFinished } from 'vitest'
+import { fillMemory } from '#kit/faults/server-trouble.js'
 import { IN_MEMORY, startRedisServer } from '#kit/servers/redis-server.js'
 import { KINDS, sharedCaches } from '../adapters/shared-cache.js'
 
@@ -68,7 +69,7 @@ describe.each(KINDS)('NestThrottlerStorage over %s', (kind) => {
 })
 
 it.runIf(KINDS.includes('Redis'))(
-  'NestThrottlerStorage rejects on a wrong password, but fails open in an outage unless the limit is 0',
+  'NestThrottlerStorage rejects on a wrong password, but counts in the process in an outage',
   async () => {
     const server = await startRedisServer({ args: [...IN_MEMORY, '--requirepass', 'right'] })
     const storageWith = (password: string) => {
@@ -85,5 +86,25 @@ it.runIf(KINDS.includes('Redis'))(
     await server.kill()
     expect(await storage.increment('a', HOUR, 1, HOUR, 'default')).toMatchObject({ isBlocked: false })
     expect(await storage.increment('a', HOUR, 0, HOUR, 'default')).toMatchObject({ isBlocked: true })
+  },
+)
+
+it.runIf(KINDS.includes('Redis')).each(['down', 'full'])(
+  'NestThrottlerStorage allows 5 of 50 requests while Redis is %s',
+  async (trouble) => {
+    const server = await startRedisServer()
+    const cache = new DistributedCache({ nodes: [`127.0.0.1:${server.port}`] })
+    cache.on('error', () => {})
+    onTestFinished(() => cache.close().then(() => server.kill()))
+    await cache.start()
+    const storage = new NestThrottlerStorage(cache)
+    await (trouble === 'down' ? server.kill() : fillMemory(server))
+    let allowed = 0
+    for (let burst = 0; burst < 2; burst++) {
+      const requests = Array.from({ length: 25 }, () => storage.increment('a', HOUR, 5, HOUR, 'default'))
+      allowed += (await Promise.all(requests)).filter(({ isBlocked }) => !isBlocked).length
+    }
+    expect(allowed).toBe(5)
+    expect(await storage.increment('b', HOUR, 5, HOUR, 'default')).toMatchObject({ isBlocked: false })
   },
 )

@@ -1,4 +1,4 @@
-/** The throttler allows a request whose count times out, so a flood must not cause timeouts. */
+/** The throttler counts a request only in its own process if the cache times out, so a flood must not cause timeouts. */
 import { NestThrottlerStorage } from '@mtaio/core/rate-limit'
 import { expect, it } from 'vitest'
 import { onOneServer } from '#kit/simulated/one-server.js'

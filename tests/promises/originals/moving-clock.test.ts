@@ -22,7 +22,7 @@ function expressLimiter(requests: number, method: 'increment' | 'decrement' | 'g
   const inSeconds = (info: { totalHits: number; resetTime: Date } | undefined | void) =>
     info && [info.totalHits, (info.resetTime.getTime() - Date.now()) / 1000]
   return async (cache) => {
-    const store = new RateLimitStore(cache)
+    const store = new RateLimitStore(cache, { prefix: 'rl:' })
     store.init({ windowMs: TTL })
     for (let request = 0; request < requests; request++) await store.increment('client')
     return {

@@ -51,7 +51,7 @@ async function keyvStore(cache: any, load: Load, namespace?: string): Promise<an
 
 async function rateLimitStore(cache: any, load: Load): Promise<any> {
   const { RateLimitStore } = await load('@mtaio/core/rate-limit')
-  const store = new RateLimitStore(cache)
+  const store = new RateLimitStore(cache, { prefix: 'rl:' })
   store.init({ windowMs: CENTURY_MS })
   return store
 }

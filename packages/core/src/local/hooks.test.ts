@@ -43,7 +43,7 @@ describe.each([
   })
 
   it('counts concurrent requests in both rate limiters', async () => {
-    const express = new RateLimitStore(cacheWith(hooks))
+    const express = new RateLimitStore(cacheWith(hooks), { prefix: 'rl:' })
     express.init({ windowMs: 1000 })
     const counts = await Promise.all(oneTo(3).map(() => express.increment('client')))
     expect(counts.map(({ totalHits }) => totalHits)).toEqual([1, 2, 3])

@@ -41,6 +41,12 @@ class Routes {
     return {}
   }
 
+  @Get('limited-too')
+  @UseGuards(ThrottlerGuard)
+  async limitedToo() {
+    return {}
+  }
+
   @Get('manager')
   async calls() {
     await this.manager.mset<unknown>([

@@ -133,7 +133,7 @@ module.exports = function suite(runner, load, faked) {
     })
 
     test('both rate limit stores count a request, and RateLimitStore accepts a long key', async () => {
-      const store = new mtaio.RateLimitStore(cache)
+      const store = new mtaio.RateLimitStore(cache, { prefix: 'rl:' })
       store.init({ windowMs: 60_000 })
       expect((await store.increment('k'.repeat(5000))).totalHits).toBe(1)
       const throttler = new mtaio.NestThrottlerStorage(cache)
@@ -172,7 +172,12 @@ module.exports = function suite(runner, load, faked) {
     test('Express keeps a session across requests and enforces a rate limit', async () => {
       const app = require('express')()
       const store = new mtaio.SessionStore(cache)
-      app.use(require('express-rate-limit').rateLimit({ limit: 2, store: new mtaio.RateLimitStore(cache) }))
+      app.use(
+        require('express-rate-limit').rateLimit({
+          limit: 2,
+          store: new mtaio.RateLimitStore(cache, { prefix: 'rl:' }),
+        }),
+      )
       app.use(require('express-session')({ store, secret: 'secret', resave: false, saveUninitialized: false }))
       app.get('/', ({ session }, response) => {
         session.visits = (session.visits ?? 0) + 1

@@ -53,7 +53,7 @@ export function testOriginals(open: Open): void {
 
     it('a rate limit is reset immediately, and a blocked client stays blocked', async () => {
       const { cache, inTransaction } = await openWithTransaction()
-      const [limits, throttler] = [new RateLimitStore(cache), new NestThrottlerStorage(cache)]
+      const [limits, throttler] = [new RateLimitStore(cache, { prefix: 'rl:' }), new NestThrottlerStorage(cache)]
       const request = () => throttler.increment('client', 60_000, 1, 600_000, 'default')
       await Promise.all([limits.increment('client'), request()])
       await inTransaction(async () => {

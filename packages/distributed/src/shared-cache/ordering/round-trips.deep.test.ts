@@ -126,7 +126,7 @@ describe('concurrent calls finish in a bounded number of round trips:', () => {
 describe('a rate limiter with one hot key', () => {
   it('counts each hit within 2 round trips, or 5 if the counter is also read', async () => {
     const line = new Line()
-    const store = new RateLimitStore(openGatedCache(line.gate).cache)
+    const store = new RateLimitStore(openGatedCache(line.gate).cache, { prefix: 'rl:' })
     const hits: number[] = []
     const count = async () => hits.push((await store.increment('everyone')).totalHits)
     expect(await line.slowest(300, 10, count)).toBeLessThanOrEqual(2)
