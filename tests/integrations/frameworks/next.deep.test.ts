@@ -95,8 +95,16 @@ async function revalidate(server: string, query: string): Promise<void> {
   await expect.poll(() => read(server, '/witness'), PATIENCE).not.toBe(before)
 }
 
+async function stateOf(server: string, path: string): Promise<string | null> {
+  const response = await fetch(server + path)
+  await response.arrayBuffer()
+  return response.headers.get('x-nextjs-cache')
+}
+
 /** Returns a page once it's cached. Next.js responds before it has stored a page's data. */
 async function settled(server: string, path: string): Promise<string> {
+  // A tagged page from the build is stale on a new cache, and stays the same until it has been regenerated.
+  await expect.poll(() => stateOf(server, path), PATIENCE).not.toBe('STALE')
   let page = await read(server, path)
   const isKept = async () => {
     const before = page
@@ -248,12 +256,6 @@ describe.runIf(KINDS.includes('Redis'))('Next.js servers that share one Redis', 
   beforeAll(async () => {
     ;[first, last] = await Promise.all([start('Redis'), start('Redis')])
   })
-
-  const stateOf = async (server: string, path: string) => {
-    const response = await fetch(server + path)
-    await response.arrayBuffer()
-    return response.headers.get('x-nextjs-cache')
-  }
 
   it('two builds cache their pages separately, and a revalidation in one applies to the other', async () => {
     expect(buildIdOf(edgeFolder)).toBe(buildIdOf(folder))
