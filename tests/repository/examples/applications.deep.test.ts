@@ -33,6 +33,9 @@ it('the Next.js example serves the same cached page until its action revalidates
   const url = await start('next')
   const time = async () => /<p>(.*?)<\/p>/.exec(await (await fetch(url)).text())![1]
   await expect.poll(time).toMatch(/^\d{4}-/)
+  // The page has a tag and the cache is new, so the build's version is regenerated first.
+  const state = async () => (await fetch(url, { method: 'HEAD' })).headers.get('x-nextjs-cache')
+  await expect.poll(state, { timeout: 20_000 }).toBe('HIT')
   const first = await time()
   expect(await time()).toBe(first)
 
