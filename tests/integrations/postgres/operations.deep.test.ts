@@ -117,9 +117,13 @@ describe.runIf(HAS_POSTGRES)("the follower's catalog check", () => {
       return sent
     }
     await queriesAfter('delete from posts')
-    expect(await queriesAfter('delete from users')).toEqual(['poll', 'catalog_digest'])
-    expect(await queriesAfter('create table other (id integer)')).toEqual(['poll', 'catalog_digest'])
-    expect(await queriesAfter('alter table users add age integer')).toEqual(['poll', 'catalog_digest', 'describe'])
+    expect(await queriesAfter('delete from users')).toEqual(['poll_v2', 'catalog_digest_v2'])
+    expect(await queriesAfter('create table other (id integer)')).toEqual(['poll_v2', 'catalog_digest_v2'])
+    expect(await queriesAfter('alter table users add age integer')).toEqual([
+      'poll_v2',
+      'catalog_digest_v2',
+      'describe_v2',
+    ])
   })
 })
 

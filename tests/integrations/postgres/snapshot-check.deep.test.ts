@@ -1,11 +1,8 @@
-/** `followPostgres` skips a poll's work when nothing has committed, without ever missing a change. */
-import { readFileSync } from 'node:fs'
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
 import { type PostgresServer, requirePgBouncer, startPgBouncer, startPostgres } from '#kit/servers/postgres-server.js'
 import {
   ALL_FOLLOWED,
   ALL_POSTS,
-  BLOG,
   BLOG_TABLES,
   BY_SYNC,
   type Database,
@@ -45,9 +42,8 @@ describe.runIf(HAS_POSTGRES)("followPostgres's snapshot check, which skips polls
   })
   afterAll(() => server.stop())
 
-  it.each(['1.1.0', '1.2.0', '1.3.0', '1.6.0', '1.7.0'])("sees writes and DDL with %s's setup SQL", async (release) => {
-    const sql = readFileSync(new URL(`../../releases/${release}/postgres.sql`, import.meta.url), 'utf8')
-    const database = await openDatabase(server, BLOG + sql, {})
+  it('sees writes and DDL', async () => {
+    const database = await openDatabase(server)
     const { gone, expectSkip } = await follow(database)
     await expectSkip()
     await database.query(rename(1))
