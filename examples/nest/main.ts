@@ -55,6 +55,7 @@ class UserService {
 
   @withCache((self: UserService) => self.cache, {
     namespace: 'UserService.find',
+    keyThis: null,
     ttl: '1h',
     timeout: '10s',
     tags(id) {

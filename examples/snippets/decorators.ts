@@ -21,7 +21,7 @@ console.log(runs) // → 2
 class Users {
   constructor(readonly tenant: string) {}
 
-  // Without `keyThis`, all instances would share their results.
+  // `keyThis` lets the instances of one tenant share their results.
   @withCache(cache, { ttl: '5m', keyThis: (self: Users) => self.tenant })
   async find(id: number): Promise<string> {
     runs++

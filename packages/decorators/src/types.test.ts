@@ -49,7 +49,7 @@ describe('the type of a wrapped function', () => {
       <V, K extends keyof V>(value: V, key: K) => value[key],
     )
     expectTypeOf(pick({ a: 1 }, 'a')).toEqualTypeOf<Promise<number>>()
-    const evict = cacheEvict(anything, { all: true })((id: string) => id.length)
+    const evict = cacheEvict(anything, { namespace: 'all', all: true })((id: string) => id.length)
     expectTypeOf(evict).toEqualTypeOf<(id: string) => Promise<number>>()
   })
 

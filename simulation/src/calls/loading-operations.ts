@@ -1,6 +1,7 @@
 /** Runs and records the operations that may call a loader, including the decorators. */
 
 import type { GetOrSetOptions, LoadMany } from '@mtaio/core'
+import { UNMARKED } from '@mtaio/core/engine'
 import { cacheEvict, cachePut, invalidateAll, withCache } from '@mtaio/decorators'
 import { scopes } from '../../../packages/core/src/async/scope.js'
 import type { Call } from '../recording/call.js'
@@ -109,9 +110,9 @@ function plainScriptOf(actor: Actor, step: Step): LoadScript {
   return { ...scriptOf(actor, step), lateTags: step.resultTags, lateTtl: undefined, isDecorated: true }
 }
 
-/** Returns the options that a decorated function loads with. With `resultTags`, it only accepts its own entries. */
+/** Returns the options that a decorated function loads with. It only accepts entries with its own fingerprint. */
 function cachedOptionsOf({ cached, resultTags }: Step): GetOrSetOptions {
-  return resultTags === undefined ? cached : { ...cached, fingerprint: 'resultTags' }
+  return { ...cached, fingerprint: resultTags === undefined ? UNMARKED : 'resultTags' }
 }
 
 function optionsOf(actor: Actor, step: Step): GetOrSetOptions {
@@ -158,6 +159,8 @@ function cachedFunction({ client }: Actor, step: Step, load?: ScriptedLoad, isUs
   const decorate = withCache(client.cache, {
     ...options,
     ...keyOptionsOf(step),
+    // Each step wraps its own copy of the function.
+    keyThis: null,
     tags: tags && tagsOptionOf(step, tags),
     resultTags: resultTags && (() => resultTags),
     when: () => isUsed,
@@ -178,11 +181,11 @@ function put(actor: Actor, step: Step): Promise<void> {
   cachedFunction(actor, step)
   const save = cachePut(client.cache, { ...keyOptionsOf(step), ttl, tags: tagsOptionOf(step, tags) })
   const removal = removalOf(actor, step)
-  // With `inheritTags`, the old entry's tags decide whether `cachePut` stores or deletes, and the history doesn't know
-  // them. In an `originals` namespace, a failed call may therefore have been a write, which doesn't queue a delete.
+  // `cachePut` deletes instead of storing if another change overlaps it, or if the old entry has inherited tags.
+  // In an `originals` namespace, a failed call may therefore have been a write, which doesn't queue a delete.
   const possibleRemoval = { ...removal, isQueued: !isInOriginalsNamespace(step.namespace) }
-  const changes = hasRow ? [write, ...(client.traits.inheritsTags ? [possibleRemoval] : [])] : [removal]
-  const starts = changes.map((start) => ({ ...start, isOrdered: false, budgets: 3 }))
+  const changes = hasRow ? [write, possibleRemoval] : [removal]
+  const starts = changes.map((start) => ({ ...start, isOrdered: false, budgets: 5 }))
   return client.record(starts, () => save(async (_id: string) => (hasRow ? value : undefined))(idOf(step)))
 }
 

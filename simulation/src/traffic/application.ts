@@ -105,7 +105,7 @@ export class Application {
     const resultTags = this.plan.tagging === 'setTags' ? () => [TAG] : undefined
     const memoized =
       this.#memoizedByTimeout.get(timeout) ??
-      memoize(this.#cache, find, { namespace: 'find', timeout, tags: this.#tags, resultTags })
+      memoize(this.#cache, find, { namespace: 'find', keyThis: null, timeout, tags: this.#tags, resultTags })
     this.#memoizedByTimeout.set(timeout, memoized)
     return memoized
   }

@@ -14,7 +14,7 @@ it.runIf(requireRedis())('the CLI lets a read-only Redis user list and read with
   await command(server, 'ACL', 'SETUSER', 'reader', 'on', '>secret', '~*', '+@read')
   const cache = openCache([server])
   const findUser = async (id: number) => ({ id })
-  await withCache(cache)(findUser)(7)
+  await withCache(cache, { namespace: 'findUser' })(findUser)(7)
   await new KeyvStore(cache).set('a', '{"value":1}')
   const env = { MTAIO_URL: `redis://reader:secret@127.0.0.1:${server.port}` }
   const listed = await mtaio.json(['keys', '-r'], env)

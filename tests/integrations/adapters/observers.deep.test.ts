@@ -87,7 +87,10 @@ describe('a full local cache', () => {
   it.for(['getOrSet', 'withCache'])('advise() reports the actual hit ratio of %s calls', async (call) => {
     const cache = new TTLCache({ maxSize: 100, clock: new ManualClock() })
     const load = async (key: string) => key
-    const find = call === 'withCache' ? withCache(cache)(load) : (key: string) => cache.getOrSet(key, () => load(key))
+    const find =
+      call === 'withCache'
+        ? withCache(cache, { namespace: 'load' })(load)
+        : (key: string) => cache.getOrSet(key, () => load(key))
     const random = seededRandom(2)
     advise(cache)
     for (let made = 0; made < 900; made++) await find(`key:${random(500)}`)

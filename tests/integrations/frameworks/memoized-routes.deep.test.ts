@@ -36,7 +36,7 @@ function startMemoized(framework: Framework, cache: Cache, query: Routes['read']
     await vi.waitUntil(() => cache.getStats().misses >= VISITORS.length, { interval: 2, timeout: 20_000 })
     return query(params)
   }
-  return framework.start({ read: memoize(cache, slowQuery, { namespace, errorTtl }) })
+  return framework.start({ read: memoize(cache, slowQuery, { namespace, keyThis: null, errorTtl }) })
 }
 
 describe.each(KINDS)('with %s', (kind) => {
@@ -69,7 +69,7 @@ describe.each(KINDS)('with %s', (kind) => {
       it('gives every visitor the new row after a write through another route, despite errorTtl', async () => {
         const [cache] = await caches.open(kind)
         let query = firstQuery
-        const find = memoize(cache, (params: Params) => query(params), { namespace, errorTtl: '1h' })
+        const find = memoize(cache, (params: Params) => query(params), { namespace, keyThis: null, errorTtl: '1h' })
         const write = async ({ id }: Params): Promise<void> => {
           query = async () => ({ id, title: 'New' })
           await find.invalidate({ id })
@@ -88,13 +88,13 @@ describe.each(KINDS)('with %s', (kind) => {
       const query = async ({ id }: Params) => ({ id, title })
       const invalidate =
         how === 'invalidate'
-          ? memoize(writersCache, query, { namespace }).invalidate
-          : cacheEvict(writersCache, { namespace })(async (_params: Params) => {})
+          ? memoize(writersCache, query, { namespace, keyThis: null }).invalidate
+          : cacheEvict(writersCache, { namespace, keyThis: null })(async (_params: Params) => {})
       const write = async ({ id }: Params): Promise<void> => {
         title = 'New'
         await invalidate({ id })
       }
-      const reader = await framework.start({ read: memoize(cache, query, { namespace }) })
+      const reader = await framework.start({ read: memoize(cache, query, { namespace, keyThis: null }) })
       const uncached = await framework.start({ read: query, write })
       await visit(reader, VISITORS)
       const otherPost = await visit(reader, VISITORS, '/posts/8')
@@ -111,7 +111,7 @@ describe.each(KINDS)('with %s', (kind) => {
   ])('%s thrown data() from React Router if its headers are %j', async (_, headers, count) => {
     const [cache] = await caches.open(kind)
     const query = () => Promise.reject(data('Gone', { status: 404, ...(headers && { headers }) }))
-    const find = memoize(cache, query, { namespace, errorTtl: '1h' })
+    const find = memoize(cache, query, { namespace, keyThis: null, errorTtl: '1h' })
     expect(new Set(await Promise.all(VISITORS.map(() => find().catch((thrown) => thrown)))).size).toBe(count)
   })
 
@@ -133,13 +133,13 @@ describe.each(KINDS)('with %s', (kind) => {
     const schema = buildSchema('input Where { id: ID } type Query { title(id: ID, where: Where): String }')
     let title = 'Old'
     const query = async (_args: object): Promise<string> => title
-    const find = memoize(cache, query, { namespace })
+    const find = memoize(cache, query, { namespace, keyThis: null })
     const rootValue = { title: (args: object) => find(args) }
     const source = '{ flat: title(id: 7), nested: title(where: { id: 7 }), other: title(id: 8) }'
     await graphql({ schema, source, rootValue })
 
     title = 'New'
-    const { invalidate } = memoize(writersCache, query, { namespace })
+    const { invalidate } = memoize(writersCache, query, { namespace, keyThis: null })
     await invalidate({ id: '7' })
     await invalidate({ where: { id: '7' } })
     expect(await graphql({ schema, source, rootValue })).toEqual({ data: { flat: 'New', nested: 'New', other: 'Old' } })

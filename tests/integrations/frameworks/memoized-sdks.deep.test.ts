@@ -216,7 +216,7 @@ describe('memoize warns once', () => {
   it('that an OpenAI stream is not cached', async () => {
     const { cache } = await openBackend('memory')
     const streamCats = async () => completions().create({ ...request('cats'), stream: true })
-    const cached = memoize(cache, streamCats)
+    const cached = memoize(cache, streamCats, { namespace: 'streamCats' })
     await missJoinAndHit(async () => collect(await cached()))
     expect(warnings).toEqual([expect.stringMatching(/streamCats\(\).* stream/)])
   })
@@ -224,7 +224,7 @@ describe('memoize warns once', () => {
   it('that a tool loop ran twice', async () => {
     const { cache } = await openBackend('memory')
     const research = async (messages: Message[]) => toolLoop(messages)
-    const cached = memoize(cache, research)
+    const cached = memoize(cache, research, { namespace: 'research' })
     for (const prompt of ['cats', 'dogs']) await cached(question(prompt))
     expect(warnings).toEqual([expect.stringMatching(/research\(\).* twice/)])
   })

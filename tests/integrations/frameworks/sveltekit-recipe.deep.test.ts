@@ -41,9 +41,9 @@ const FILES = {
     }`,
   'src/posts.server.ts': `import { db, row } from './db'
     ${RECIPE}
-    export const getProfile = memoize(cache, async (user) => row(user), { namespace: 'getProfile' })
-    export const getByParams = memoize(cache, ({ slug }) => db.findPost(slug), { namespace: 'getByParams' })
-    export const search = memoize(cache, async (query) => row(query), { namespace: 'search' })`,
+    export const getProfile = memoize(cache, async (user) => row(user), { namespace: 'getProfile', keyThis: null })
+    export const getByParams = memoize(cache, ({ slug }) => db.findPost(slug), { namespace: 'getByParams', keyThis: null })
+    export const search = memoize(cache, async (query) => row(query), { namespace: 'search', keyThis: null })`,
   'src/routes/rename/[slug]/+server.js': `import { getByParams, renamePost } from '/src/posts.server'
     export async function POST({ params: { slug }, request }) {
       await renamePost(slug, await request.json())

@@ -2,7 +2,7 @@
 /** A namespace's `defaultTtl` applies to every write that has no TTL of its own. */
 import { type Cache, CacheConfigError, dump, restore, type SyncCache, TTLCache } from '@mtaio/core'
 import { KeyvStore } from '@mtaio/core/keyv'
-import { cachePut, withCache } from '@mtaio/decorators'
+import { cachePut, memoize, withCache } from '@mtaio/decorators'
 import { createCache, type SharedCache } from '@mtaio/distributed'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { BACKENDS } from '#kit/clients/backends.js'
@@ -51,7 +51,10 @@ const WRITES: Record<string, (cache: Cache) => Promise<unknown>> = {
   },
   withCache: (cache) => withCache(cache, { namespace: 'user' })(async (id: string) => id)('7'),
   refresh: (cache) => withCache(cache, { namespace: 'user' })(async (id: string) => id).refresh('7'),
-  cachePut: (cache) => cachePut(cache, { namespace: 'user', key: (id: string) => id })(async (id: string) => id)('7'),
+  cachePut: (cache) => {
+    memoize(cache, async () => 1, { namespace: 'user' })
+    return cachePut(cache, { namespace: 'user', key: (id: string) => id })(async (id: string) => id)('7')
+  },
 }
 
 describe.each(BACKENDS)("a namespace's defaultTtl in %s", (backend, urlOf) => {

@@ -36,7 +36,10 @@ describe.each([ONE_SERVER, TWO_REPLICAS, REDIS_CLUSTER])('`resultTags` on $name'
     inScenario(deployment, async ({ cache, other }) => {
       const { row, query, find } = usersOn(cache)
       await find('ada')
-      await cachePut(other, { namespace: 'find', key })(async (_email: string) => ({ id: 8, name: 'Alan' }))('ada')
+      await cachePut(other, { namespace: 'find', key, ttl: 60, tags: [] })(async (_email: string) => ({
+        id: 8,
+        name: 'Alan',
+      }))('ada')
       expect(await other.get(find.keyOf('ada'))).toEqual({ id: 8, name: 'Alan' })
       Object.assign(row, { id: 8, name: 'Grace' })
       await other.deleteByTag('user:8')

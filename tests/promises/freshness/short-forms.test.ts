@@ -50,7 +50,7 @@ describe.each(BACKENDS)('$name', ({ open }) => {
       await cache.set('unrelated', 1)
       await cache.getOrSet('page', () => memoize(cache, echo, { namespace: 'a', tags })('1'))
       await withCache(cache, { namespace: 'b', tags })(echo)('1')
-      await cachePut(cache, { namespace: 'c', key: (id: string) => id, tags })(echo)('1')
+      await cachePut(cache, { namespace: 'c', key: (id: string) => id, ttl: 60, tags })(echo)('1')
       const read = async () => [...(await cache.getMany(['unrelated', 'page', 'a:1', 'b:1', 'c:1'], null)).values()]
       expect(await read()).toEqual([1, '1', '1', '1', '1'])
       await cacheEvict(other, { tags })(echo)('1')
@@ -64,7 +64,7 @@ describe.each(BACKENDS)('$name', ({ open }) => {
         const found = row
         if (id === 'in flight' && found === 'old') {
           row = 'new'
-          await invalidateAll(memoize(other, query, { namespace: 'find' }))
+          await invalidateAll(memoize(other, query, { namespace: 'find', keyThis: null }))
         }
         return found
       }

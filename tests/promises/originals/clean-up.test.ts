@@ -74,8 +74,7 @@ it.each([false, true])(
 )
 
 it.each([
-  ['read of the previous entry fails', /read/, 2],
-  ['write fails', /write/, 2],
+  ['write fails', /write|commit/, 2],
   ["result can't be serialized", undefined, { method: () => 1 }],
 ])('a cachePut whose %s keeps the old value only with originals: true', (_, failing, result) =>
   onOneServer({}, async ({ testbed, cache, other }) => {
@@ -83,7 +82,7 @@ it.each([
       const space = cache.namespace(`${originals}`, { originals })
       await space.set('token:7', 1)
       if (failing) new StoreCalls(testbed, space).fail(failing, FAILURES.unknown)
-      const save = cachePut(space, { namespace: 'token', key: () => '7' })(async () => result)
+      const save = cachePut(space, { namespace: 'token', key: () => '7', ttl: 60, tags: [] })(async () => result)
       await errorOf(save())
       expect(await other.namespace(`${originals}`).get('token:7')).toBe(originals ? 1 : undefined)
     }

@@ -6,8 +6,8 @@ import { expect, it, vi } from 'vitest'
 import { numbered, openFile, openRaw, passSeconds, tempPath } from '#kit/clients/cache-files.js'
 
 it.each([
-  { calls: 5000, codes: [], neighbor: 'kept' },
-  { calls: 6000, codes: ['QUEUE_FULL'], neighbor: undefined },
+  { calls: 10_000, codes: [], neighbor: 'kept' },
+  { calls: 11_000, codes: ['QUEUE_FULL'], neighbor: undefined },
 ])(
   '$calls invalidations on a locked file take effect, and keep sessions and other namespaces',
   async (expected) => {

@@ -5,24 +5,23 @@ import { CacheNode } from '@mtaio/distributed/node'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { openCache } from '#kit/clients/open-cache.js'
 import { requireRedis, startRedisServer } from '#kit/servers/redis-server.js'
-import { minifiedBuild } from '../../../packages/decorators/test-support/minified-builds.js'
 
 it('withCache rejects a second function with the same name on any view of the same namespace', async () => {
   await using cache = new DistributedCache({ nodes: ['127.0.0.1:1'] })
-  withCache(cache.namespace('app'))(async function find(id: string) {
+  withCache(cache.namespace('app'), { namespace: 'find' })(async function find(id: string) {
     return `user ${id}`
   })
   for (const view of [cache.namespace('app'), cache.namespace('app').with({ timeout: 1 })]) {
-    expect(() => withCache(view)(async function find() {})).toThrow(/another function or class named 'find'/)
+    expect(() => withCache(view, { namespace: 'find' })(async function find() {})).toThrow(/another memoized function/)
   }
-  withCache(cache.namespace('other'))(async function find() {})
+  withCache(cache.namespace('other'), { namespace: 'find' })(async function find() {})
 })
 
 it("withCache spreads a function's results across servers even if all calls share an object argument", async () => {
   const nodes = [1, 2, 3].map(() => new CacheNode({ port: 0 }))
   await Promise.all(nodes.map((node) => node.start()))
   const cache = new DistributedCache({ nodes: nodes.map(({ address }) => address), replicationFactor: 1 })
-  const find = withCache(cache)(async function find(id: number, _options: object) {
+  const find = withCache(cache, { namespace: 'find' })(async function find(id: number, _options: object) {
     return id
   })
   try {
@@ -41,7 +40,9 @@ it('withCache calls the function directly when no server is reachable', async ()
   const errors: unknown[] = []
   cache.on('error', (error) => errors.push(error))
   const runs: string[] = []
-  const find = withCache(cache, { ttl: '5m', tags: () => ['users'] })(async function find(id: string) {
+  const find = withCache(cache, { namespace: 'find', ttl: '5m', tags: () => ['users'] })(async function find(
+    id: string,
+  ) {
     runs.push(id)
     return { id }
   })
@@ -85,25 +86,12 @@ describe.runIf(requireRedis())('with two clients of a real server', () => {
       async (_id: string) => 'loaded',
     )
     await find('7')
-    await cachePut(writing, { namespace: 'user', key: (id: string) => id })(async (_id: string) => 'saved')('7')
+    await cachePut(writing, { namespace: 'user', key: (id: string) => id, ttl: '1h', tags: ['users'] })(
+      async (_id: string) => 'saved',
+    )('7')
     expect(await find('7')).toBe('saved')
     expect(await reading.ttl('user:7')).toBeGreaterThan(3000)
     await writing.deleteByTag('users')
     expect(await find('7')).toBe('loaded')
-  })
-
-  it("different functions with the same minified name don't share results, but invalidate removes either", async () => {
-    using _warned = vi.spyOn(process, 'emitWarning').mockImplementation(() => undefined)
-    const [first, second] = await twoClients()
-    const salary = (await minifiedBuild('salary')).start(first, 'A').byFunction
-    const profile = (await minifiedBuild('profile')).start(second, 'B').byFunction
-    expect(profile.keyOf('7')).toBe(salary.keyOf('7'))
-    expect([await salary('7'), await profile('7'), await salary('7')]).toEqual([
-      'salary 7 by A',
-      'profile 7 by B',
-      'salary 7 by A',
-    ])
-    expect(await profile.invalidate('7')).toBe(true)
-    expect(await first.has(salary.keyOf('7'))).toBe(false)
   })
 })

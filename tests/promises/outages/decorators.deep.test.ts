@@ -1,15 +1,9 @@
-/** The decorators with several clients of one real server: outages, services that use the same names, and upgrades. */
-import { mkdirSync, writeFileSync } from 'node:fs'
-import { createRequire } from 'node:module'
-import { join } from 'node:path'
-import * as decorators from '@mtaio/decorators'
 import { cacheEvict, cachePut, withCache } from '@mtaio/decorators'
 import { CacheConnectionError } from '@mtaio/exceptions'
 import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { openCache } from '#kit/clients/open-cache.js'
 import { FaultProxy } from '#kit/faults/fault-proxy.js'
-import { type RedisServer, requireRedis, startRedisServer, temporaryFolder } from '#kit/servers/redis-server.js'
-import { oldBuild } from '../../releases/old-build.js'
+import { type RedisServer, requireRedis, startRedisServer } from '#kit/servers/redis-server.js'
 import { rawClient } from '../../releases/stored/case.js'
 
 const WAIT = { timeout: 30_000 }
@@ -56,7 +50,9 @@ describe.runIf(requireRedis())('decorators on Redis', () => {
   it('cachePut removes the old result if the new one cannot be encoded', async () => {
     const [writing, reading] = [client(), client()]
     await reading.set('user:7', 'old')
-    const save = cachePut(writing, { namespace: 'user', key })(async (_id: string) => ({ greet() {} }))
+    const save = cachePut(writing, { namespace: 'user', key, ttl: 60, tags: [] })(async (_id: string) => ({
+      greet() {},
+    }))
     await expect(save('7')).rejects.toThrow()
     expect(await reading.has('user:7')).toBe(false)
   })
@@ -81,7 +77,7 @@ describe.runIf(requireRedis())('decorators on Redis', () => {
     expect([(await before) ?? 'created', await after]).toEqual(['created', 'created'])
   })
 
-  it.each(['this process', 'another process'])(
+  it.each(['this process', 'both processes'])(
     'cachePut preserves the staleIfError window set by withCache in %s',
     async (where) => {
       const reading = client()
@@ -89,6 +85,7 @@ describe.runIf(requireRedis())('decorators on Redis', () => {
       const find = withCache(reading, { namespace: 'user', ttl: '1h', staleIfError: '1d' })(load)
       await find('7')
       const writing = where === 'this process' ? reading : client()
+      withCache(writing, { namespace: 'user', keyThis: null, ttl: '1h', staleIfError: '1d' })(load)
       await cachePut(writing, { namespace: 'user', key })(async (_id: string) => 'saved')('7')
       const raw = rawClient(server.port)
       onTestFinished(() => raw.disconnect())
@@ -100,89 +97,27 @@ describe.runIf(requireRedis())('decorators on Redis', () => {
     },
   )
 
-  it.each<[string, (cache: any) => any]>([
-    ['all of a namespace of the cache', (cache) => cacheEvict(cache, { all: true })],
-    ['a tag', (cache) => cacheEvict(cache, { tags: () => ['users'] })],
-  ])("cacheEvict of %s doesn't scan 300,000 unrelated keys", async (_name, decoratorOf) => {
-    const raw = rawClient(server.port)
-    onTestFinished(() => raw.disconnect())
-    const [reading, writing] = [client(), client()].map((cache) => cache.namespace('users'))
-    const find = withCache(reading, { namespace: 'user', ttl: '1h', tags: () => ['users'] })(async (id: string) => id)
-    const write = decoratorOf(writing)(async () => undefined)
-    // Let both clients connect first.
-    await Promise.all([find('7'), writing.has('any')])
-    await raw.eval("for i = 1, 300000 do redis.call('SET', 'other:' .. i, 1) end", 0)
-    await raw.config('RESETSTAT')
-    const writes = 5
-    for (let time = 0; time < writes; time++) {
-      await find('7')
-      await write()
-      expect(await reading.has(find.keyOf('7'))).toBe(false)
-    }
-    // After a `clear()`, a one-page sample determines whether a sweep is worthwhile.
-    const scans = /cmdstat_scan:calls=(\d+)/.exec(await raw.info('commandstats'))?.[1] ?? 0
-    expect(Number(scans)).toBeLessThanOrEqual(writes)
-  })
-
-  describe('services that share a cache', () => {
-    /** Writes a service's script, and returns a function that starts an instance. Each result names its instance. */
-    function service(packageName: string, table: string, body: string) {
-      const folder = temporaryFolder()
-      mkdirSync(join(folder, 'dist'))
-      writeFileSync(join(folder, 'package.json'), JSON.stringify({ name: packageName }))
-      const file = join(folder, 'dist/main.cjs')
-      writeFileSync(
-        file,
-        `const table = '${table}'
-         module.exports = ({ withCache }, cache, by) => {
-           async function findById(id) { return ${body} + ' by ' + by }
-           class Repository { async find(id) { return ${body} + ' by ' + by } }
-           const method = Object.getOwnPropertyDescriptor(Repository.prototype, 'find')
-           withCache(cache)(Repository.prototype, 'find', method)
-           Object.defineProperty(Repository.prototype, 'find', method)
-           return { byFunction: withCache(cache)(findById), byMethod: (id) => new Repository().find(id) }
-         }`,
-      )
-      return (by: string, release: object = decorators, cache: object = client()) =>
-        createRequire(file)(file)(release, cache, by)
-    }
-
-    describe.each(['byFunction', 'byMethod'])('and use the same function name (%s)', (find) => {
-      it.each([
-        ['another source', () => [service('app', '', "'user'"), service('app', '', "'order'")]],
-        ['another package', () => [service('users', 'user', 'table'), service('orders', 'order', 'table')]],
-      ])("don't share results if the function comes from %s", async (_name, servicesOf) => {
-        const [users, orders] = servicesOf().map((start) => start('A')[find])
-        for (let time = 0; time < 2; time++) {
-          expect([await users('7'), await orders('7')]).toEqual(['user by A', 'order by A'])
-        }
-      })
-
-      it("share results if the function's source and package name match, wherever they're installed", async () => {
-        expect(await service('users', 'first', "'user'")('A')[find]('7')).toBe('user by A')
-        expect(await service('users', 'second', "'user'")('B')[find]('7')).toBe('user by A')
-      })
-    })
-
-    it("read and invalidate each other's results across release 1.0 and the current build", async () => {
-      const old = await oldBuild('1.0.0')
-      const oldCache = new old.distributed.DistributedCache({
-        nodes: [`127.0.0.1:${server.port}`],
-        operationTimeout: 30,
-      })
-      onTestFinished(() => oldCache.close())
-      const start = service('users', '', "'user'")
-      const [earlier, today] = [start('1.0', old.decorators, oldCache).byFunction, start('today').byFunction]
-      expect([await earlier('7'), await today('7')]).toEqual(['user by 1.0', 'user by 1.0'])
-      await today.invalidate('7')
-      expect([await today('7'), await earlier('7')]).toEqual(['user by today', 'user by today'])
-      await old.decorators.cacheEvict(oldCache, { namespace: 'findById' })(async (_id: string) => undefined)('7')
-      expect([await earlier('7'), await today('7')]).toEqual(['user by 1.0', 'user by 1.0'])
-    })
-
-    it("read a result that cachePut stored with the function's name as its namespace", async () => {
-      await cachePut(client(), { namespace: 'findById', key })(async (_id: string) => 'saved')('7')
-      expect(await service('users', '', "'user'")('A').byFunction('7')).toBe('saved')
-    })
-  })
+  it.each<[string, (cache: any) => any]>([['a tag', (cache) => cacheEvict(cache, { tags: () => ['users'] })]])(
+    "cacheEvict of %s doesn't scan 300,000 unrelated keys",
+    async (_name, decoratorOf) => {
+      const raw = rawClient(server.port)
+      onTestFinished(() => raw.disconnect())
+      const [reading, writing] = [client(), client()].map((cache) => cache.namespace('users'))
+      const find = withCache(reading, { namespace: 'user', ttl: '1h', tags: () => ['users'] })(async (id: string) => id)
+      const write = decoratorOf(writing)(async () => undefined)
+      // Let both clients connect first.
+      await Promise.all([find('7'), writing.has('any')])
+      await raw.eval("for i = 1, 300000 do redis.call('SET', 'other:' .. i, 1) end", 0)
+      await raw.config('RESETSTAT')
+      const writes = 5
+      for (let time = 0; time < writes; time++) {
+        await find('7')
+        await write()
+        expect(await reading.has(find.keyOf('7'))).toBe(false)
+      }
+      // After a `clear()`, a one-page sample determines whether a sweep is worthwhile.
+      const scans = /cmdstat_scan:calls=(\d+)/.exec(await raw.info('commandstats'))?.[1] ?? 0
+      expect(Number(scans)).toBeLessThanOrEqual(writes)
+    },
+  )
 })

@@ -44,7 +44,9 @@ it.each([
 it('a cachePut rejected with OOM removes the previous result without adding a tombstone', () =>
   inVirtualTime({ servers: 1 }, async (testbed) => {
     const [node, { cache }] = [testbed.node('n1:1'), testbed.client('c')]
-    const save = cachePut(cache, { namespace: 'user', key: (id: string) => id })(async (_id: string) => LONGER)
+    const save = cachePut(cache, { namespace: 'user', key: (id: string) => id, ttl: 60, tags: [] })(
+      async (_id: string) => LONGER,
+    )
     await cache.set('user:old', 'old')
     node.refusal = 'OOM'
     for (const id of ['new', 'old']) await expect(save(id)).rejects.toMatchObject({ code: 'OOM' })

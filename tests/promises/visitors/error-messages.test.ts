@@ -19,7 +19,13 @@ const FAILURES: [string, (cache: Cache<any>) => (url: string) => Promise<unknown
   ['fails its schema', (cache) => memoize(cache, find, { namespace, schema })],
   [
     'fails its schema in cachePut',
-    (cache) => cachePut(cache.namespace('n', { schema }) as Cache<any>, { namespace, key: (url: string) => url })(find),
+    (cache) =>
+      cachePut(cache.namespace('n', { schema }) as Cache<any>, {
+        namespace,
+        key: (url: string) => url,
+        ttl: 60,
+        tags: [],
+      })(find),
   ],
   [
     'times out inside another',

@@ -8,7 +8,7 @@ import { onOneServer } from '#kit/simulated/one-server.js'
 it("waiters keep an array's extra property if `unless` skips storing it", () =>
   onOneServer({}, async ({ cache, sleep }) => {
     const findRows = () => sleep(50).then(() => Object.assign([1], { count: 9 }))
-    const find = memoize(cache, findRows, { unless: () => true })
+    const find = memoize(cache, findRows, { namespace: 'find', unless: () => true })
     expect((await Promise.all([find(), find()])).map(({ count }) => count)).toEqual([9, 9])
   }))
 

@@ -35,31 +35,39 @@ const WITHOUT_NAMESPACE = `
   }
   return { findPost, Users }`
 
-/** Calls memoized functions whose bodies return `prefix` and the number of the call. */
-async function callMemoized(cache: any, load: Load, prefix: string): Promise<string[]> {
+/**
+ * Calls memoized functions whose bodies return `prefix` and the number of the call.
+ *
+ * @param namespaces - The names that the recorded functions had by default. A shared cache now requires them.
+ */
+async function callMemoized(cache: any, load: Load, prefix: string, namespaces: string[] = []): Promise<string[]> {
   const { withCache } = await load('@mtaio/decorators')
-  let calls = 0
-  const next = (): string => `${prefix} ${calls++}`
+  const results: string[] = []
+  const next = (): string => `${prefix} ${results.length}`
 
   const search = withCache(cache, { namespace: 'search' })(async (..._args: unknown[]) => next())
   const byId = withCache(cache, { namespace: 'by-id', key: (user: { id: number }) => user.id, tags: () => ['users'] })(
     async (_user: unknown) => next(),
   )
   const { findPost, Users } = new Function('next', WITHOUT_NAMESPACE)(next)
-  const named = withCache(cache)(findPost)
+  const named = withCache(cache, { namespace: namespaces[0] })(findPost)
   const find = Object.getOwnPropertyDescriptor(Users.prototype, 'find')!
-  const decorate = withCache(cache, { keyThis: (self: { tenant: string }) => self.tenant })
+  const decorate = withCache(cache, { namespace: namespaces[1], keyThis: (self: { tenant: string }) => self.tenant })
   Object.defineProperty(Users.prototype, 'find', decorate(Users.prototype, 'find', find) ?? find)
 
-  const results: string[] = []
   for (const args of ARGUMENTS) results.push(await search(...args))
-  return [...results, await byId({ id: 7 }), await named('1'), await new Users().find('7')]
+  for (const call of [() => byId({ id: 7 }), () => named('1'), () => new Users().find('7')]) results.push(await call())
+  return results
 }
 
 /** Calls a memoized function that returns `name`, and is tagged by its result. */
 async function findTagged(cache: any, load: Load, name: string): Promise<string> {
   const { memoize } = await load('@mtaio/decorators')
-  return memoize(cache, async () => name, { namespace: 'tagged', resultTags: (found: string) => [`name:${found}`] })()
+  return memoize(cache, async () => name, {
+    namespace: 'tagged',
+    keyThis: null,
+    resultTags: (found: string) => [`name:${found}`],
+  })()
 }
 
 const SPREAD = Object.fromEntries(Array.from({ length: 12 }, (_, n) => [n < 9 ? `key:${n}` : `{cart}:${n}`, n]))
@@ -172,8 +180,12 @@ export const CACHE_CASES: Record<string, StoredCase> = {
   },
   'memoized results': {
     write: async (cache, load) => void (await callMemoized(cache, load, 'recorded')),
-    read: (cache, load) => callMemoized(cache, load, 'computed again'),
-    expected: Array.from({ length: ARGUMENTS.length + 3 }, (_, call) => `recorded ${call}`),
+    read: (cache, load) => callMemoized(cache, load, 'computed again', ['findPost', 'Users.find']),
+    // Only calls whose arguments are all strings have kept their keys. The others are misses, never another call's result.
+    expected: Array.from(
+      { length: ARGUMENTS.length + 3 },
+      (_, call) => `${[0, 1, 2, 6].includes(call) ? 'recorded' : 'computed again'} ${call}`,
+    ),
   },
   'a memoized result with `resultTags`': {
     write: async (cache, load) => void (await findTagged(cache, load, 'recorded')),

@@ -115,7 +115,7 @@ describe("whether a memoized function's key includes the tenant", () => {
 
   async function secondTenantGets(...[, fn, argsOf, options]: Case): Promise<unknown> {
     const { cache } = await start()
-    const find: Declared['find'] = memoize(cache, fn, { namespace: 'find', ...options })
+    const find: Declared['find'] = memoize(cache, fn, { namespace: 'find', keyThis: null, ...options })
     await context.run('acme', () => find(...argsOf('acme')))
     return context.run('globex', () => find(...argsOf('globex')))
   }

@@ -1,5 +1,6 @@
 /** Tests staged transactions on a backend that responds late and out of order, like a remote server. */
 import { describe, expect, it } from 'vitest'
+import { checkLoading } from '../loading/options.js'
 import { StagedTransaction, type TransactionBackend } from './transaction.js'
 
 const turn = () => new Promise((resolve) => setImmediate(resolve))
@@ -7,6 +8,7 @@ const turn = () => new Promise((resolve) => setImmediate(resolve))
 function open(entries: Record<string, unknown>, overrides: Partial<TransactionBackend<unknown, string, string>> = {}) {
   const log = { reads: [] as string[], released: [] as string[], commits: [] as unknown[] }
   const txn = new StagedTransaction<unknown, string, string>({
+    loading: checkLoading({}),
     defaultTtl: 1000,
     checkOpen: () => undefined,
     read: async (key) => {

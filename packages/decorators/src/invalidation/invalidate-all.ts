@@ -1,31 +1,14 @@
 /**
  * `invalidateAll` isn't a property of memoized functions, because a new property would break handwritten mocks of them.
  */
-import { tagsOfRemovedParts } from '@mtaio/core/engine'
 import { CacheConfigError } from '@mtaio/exceptions'
-import { endContents } from '../names/registry.js'
-import { warnIfMinified, warnIfSplit } from '../names/warnings.js'
-import type { Decorated } from '../wrapper/decorated.js'
-import { thenRemoveParents } from './parent-entries.js'
 
-/** The hidden method that calls `removeResults`. Other copies of this package use it too, so don't rename it. */
+/** The hidden method that deletes the results. Other copies of this package use it too, so don't rename it. */
 export const INVALIDATE_ALL = 'mtaio.invalidateAll'
 
 /** The argument of `invalidateAll`. Compiler errors show this name, so it says what to pass. */
 interface MemoizedFunctionOrCachedMethod {
   readonly original: unknown
-}
-
-export function removeResults(decorated: Decorated, self: unknown): Promise<void> {
-  const cache = decorated.cacheOf(self)
-  warnIfMinified(decorated, cache, self)
-  warnIfSplit(decorated, cache, self)
-  // This warns if there's no current tenant, because the caller probably expects to reach all of them.
-  decorated.isInstanceUnknown(self)
-  const prefix = decorated.prefixOf(cache, self)
-  // A test suite may reset the cache this way, and its next instance then shares nothing with the last.
-  endContents(cache)
-  return thenRemoveParents(cache, cache.deleteByPrefix(prefix), () => tagsOfRemovedParts(prefix))
 }
 
 /**

@@ -1,7 +1,7 @@
 /** Routers and GraphQL pass objects without a prototype, which have other keys than the literals that writers pass. */
 import { aroundTransaction, TTLCache } from '@mtaio/core'
-import { describe, expect, it, vi } from 'vitest'
-import { cacheEvict, cachePut, memoize } from '../index.js'
+import { describe, expect, it } from 'vitest'
+import { cacheEvict, memoize } from '../index.js'
 
 const bare = (fields: object): object => Object.assign(Object.create(null), fields)
 /** Fastify's parameters and queries inherit from an empty object. */
@@ -61,26 +61,10 @@ describe.each(['invalidate', 'cacheEvict'])('%s', (name) => {
 
   it('keeps an in-flight load from caching its result', async () => {
     const { cache, write } = setUp()
-    const find = memoize(cache, (_query: object) => write({ id: '7' }).then(() => 'old'), { namespace })
+    const find = memoize(cache, (_query: object) => write({ id: '7' }).then(() => 'old'), { namespace, keyThis: null })
     await find(bare({ id: '7' }))
     expect([...cache.sync.keys()]).toEqual([])
   })
-
-  it('deletes two keys for a flat object, and one for a list of IDs', async () => {
-    const { cache, write } = setUp()
-    const deletes = vi.spyOn(cache, 'delete')
-    await write({ id: '7' })
-    expect(deletes).toHaveBeenCalledTimes(2)
-    await write(['7'])
-    expect(deletes).toHaveBeenCalledTimes(3)
-  })
-})
-
-it("cachePut doesn't delete the key for the other kind of plain object", async () => {
-  const cache = new TTLCache()
-  const deletes = vi.spyOn(cache, 'delete')
-  await cachePut(cache, { namespace, key: (query: object) => query })(echo)({ id: '7' })
-  expect(deletes).not.toHaveBeenCalled()
 })
 
 it.each(['invalidate', 'cacheEvict'])("%s removes a result for a router's object beside a literal", async (name) => {

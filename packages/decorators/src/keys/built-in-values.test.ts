@@ -1,18 +1,19 @@
 import vm from 'node:vm'
 import { CacheKeyError } from '@mtaio/exceptions'
 import { afterEach, describe, expect, it, vi } from 'vitest'
-import { argumentKey, ClassNames } from './argument-key.js'
+import { ClassMarks } from '../names/marks.js'
+import { spellArguments } from './argument-key.js'
 import { Snapshot } from './snapshot.js'
 
-const keyOf = (value: unknown): string => argumentKey([value], new ClassNames())
+const keyOf = (value: unknown): string => spellArguments([value], new ClassMarks()).plain
 
 afterEach(() => void vi.useRealTimers())
 
 it.each([
-  ['new Date(5)', '(Date(5))'],
-  ['/a/g', '(RegExp(["a","g",0]))'],
-  ['new Map([[1, 2]])', '(Map([1,2]))'],
-  ['new Set([1])', '(Set(1))'],
+  ['new Date(5)', '1970-01-01T00:00:00.005Z'],
+  ['/a/g', '(RegExp(["a","g","0"]))'],
+  ['new Map([[1, 2]])', '(Map(["1","2"]))'],
+  ['new Set([1])', '(Set("1"))'],
   ['new ArrayBuffer(1)', '(ArrayBuffer(00))'],
   ['new DataView(new ArrayBuffer(1))', '(DataView(00))'],
   ['Uint8Array.of(255)', '(Uint8Array(ff))'],
@@ -37,7 +38,7 @@ describe.each([
     const date = new Date()
     vi.useRealTimers()
     fake()
-    expect([keyOf(date), keyOf(new Date())]).toEqual(['(Date(5))', '(Date(5))'])
+    expect([keyOf(date), keyOf(new Date())]).toEqual(['1970-01-01T00:00:00.005Z', '1970-01-01T00:00:00.005Z'])
   })
 
   it('is restored from the argument snapshot if the caller mutates it', () => {

@@ -1,7 +1,7 @@
 /** These functions are built from text, because a compiler would remove their comments and rewrite their names. */
 import { TTLCache } from '@mtaio/core'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { hasMinifiedName } from '../names/fingerprint.js'
+import { hasMinifiedName } from '../names/builds.js'
 import { withCache } from '../reads/with-cache.js'
 
 type Find = (...args: unknown[]) => Promise<unknown>
@@ -69,7 +69,7 @@ describe('the warning about passing a cached function to Array.map', () => {
     const cache = new TTLCache()
     const find = withCache(cache, { namespace: 'user' })(evaluate(source))
     await Promise.all(['7', '8'].map(find))
-    expect([...cache.sync.keys()].sort()).toEqual(['user:("7",0,["7","8"])', 'user:("8",1,["7","8"])'])
+    expect([...cache.sync.keys()].sort()).toEqual(['user:("7","0",["7","8"])', 'user:("8","1",["7","8"])'])
     expect(warnings).toEqual([expect.stringMatching(`${name}.*'user'.*index`)])
   })
 
@@ -81,18 +81,6 @@ describe('the warning about passing a cached function to Array.map', () => {
     await withCache(new TTLCache())(rest)(undefined, 10, [])
     expect(warnings).toEqual([])
   })
-})
-
-it.each([
-  ['async function (id) { /* this is slow */ return "this" }', 0],
-  ['async größe => this && 1', 0],
-  ['async /* arrow */ (id) => this && 1', 0],
-  ['async function (id /* user */) { return this && 1 }', 1],
-])('warns about shared results only if the function reads its instance: %j', async (source, count) => {
-  const find = withCache(new TTLCache())(Object.defineProperty(evaluate(source), 'name', { value: source }))
-  await find.call({}, '7')
-  await find.call({}, '7')
-  expect(warnings).toHaveLength(count)
 })
 
 it("doesn't mistake a function for minified code because of a comment", () => {

@@ -4,15 +4,11 @@
  */
 import type { createHash } from 'node:crypto'
 import type { readFileSync, statSync } from 'node:fs'
-import type { dirname, join } from 'node:path'
-import type { fileURLToPath } from 'node:url'
 import type { isDeepStrictEqual, types } from 'node:util'
 
 interface NodeModules {
   'node:crypto': { createHash: typeof createHash }
   'node:fs': { readFileSync: typeof readFileSync; statSync: typeof statSync }
-  'node:path': { dirname: typeof dirname; join: typeof join }
-  'node:url': { fileURLToPath: typeof fileURLToPath }
   'node:util': { isDeepStrictEqual: typeof isDeepStrictEqual; types: typeof types }
 }
 

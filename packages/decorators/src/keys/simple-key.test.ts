@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { argumentKey, ClassNames, simpleKey } from './argument-key.js'
+import { ClassMarks } from '../names/marks.js'
+import { NUMBER_SIGNATURE, simpleKey, spellArguments } from './argument-key.js'
 
 it('simpleKey returns the same key as argumentKey for every primitive that it accepts', () => {
   const edgeCases = [0, -0, Number.NaN, Infinity, 1e21, 7n, '', '(7)', '#7', '\ud800', '😀']
@@ -9,5 +10,6 @@ it('simpleKey returns the same key as argumentKey for every primitive that it ac
   const values = [...edgeCases, ...everyLength, ...fc.sample(random, 300)]
   const simple = values.filter((value) => simpleKey(value) !== undefined)
   expect(simple.length).toBeGreaterThan(500)
-  expect(simple.map(simpleKey)).toEqual(simple.map((value) => argumentKey([value], new ClassNames())))
+  expect(simple.map(simpleKey)).toEqual(simple.map((value) => spellArguments([value], new ClassMarks()).plain))
+  expect(spellArguments([7], new ClassMarks()).signature).toBe(NUMBER_SIGNATURE)
 })

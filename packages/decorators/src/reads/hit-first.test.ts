@@ -1,4 +1,6 @@
 /** Compares the hit fast path with the general path, where every call builds its options and snapshots its arguments. */
+
+import { inspect } from 'node:util'
 import { aroundTransaction, TTLCache, verifyHits } from '@mtaio/core'
 import { ManualClock } from '@mtaio/core/testing'
 import fc from 'fast-check'
@@ -160,7 +162,10 @@ it.each(SEEDS.slice(0, Math.max(3, cases(SEEDS.length))))(
     const refreshAhead = seed === 7 || seed === 8 ? 1 : 0
     const outcomeOf = (Cache: typeof TTLCache) => application(Cache, seed % 2 === 0, refreshAhead, argumentLists)(steps)
     const outcome = await outcomeOf(TTLCache)
-    expect(outcome).toEqual(await outcomeOf(PreparingCache))
+    // Each run's functions and instances have their own marks, which appear in the keys of conflicting calls.
+    const withoutMarks = (each: object): string =>
+      inspect(each, { depth: null, maxArrayLength: null, breakLength: Infinity }).replace(/@\w+\.\d+;/g, '@')
+    expect(withoutMarks(outcome)).toEqual(withoutMarks(await outcomeOf(PreparingCache)))
     expect(outcome.hits).toBeGreaterThan(100)
   },
 )

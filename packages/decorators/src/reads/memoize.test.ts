@@ -19,7 +19,7 @@ async function findUser(id: number, _options?: { deep: boolean }): Promise<User>
 describe('memoize', () => {
   it('shares results with withCache and cacheEvict', async () => {
     const [cache, load] = [new TTLCache(), vi.fn(findUser)]
-    const options = { namespace: 'user', key: (id: number) => id }
+    const options = { namespace: 'user', keyThis: null, key: (id: number) => id }
     const [memoized, wrapped] = [memoize(cache, load, options), withCache(cache, options)(load)]
     await wrapped(7)
     await memoized(7)
@@ -30,7 +30,7 @@ describe('memoize', () => {
   })
 
   it("uses the function's name as the key prefix by default", () => {
-    expect(memoize(new TTLCache(), findUser).keyOf(7)).toBe('findUser:(7)')
+    expect(memoize(new TTLCache(), findUser).keyOf(7)).toBe('findUser:7')
   })
 
   it.each([

@@ -33,8 +33,7 @@ export interface MemoizeOptions<T = any, A extends any[] = any[], S = any, O = u
  * - The memoized function always returns a promise. It has `invalidate`, `refresh`, `keyOf`, and `original` properties.
  * - To remove all of its results, pass it to `invalidateAll`.
  * - Within a process, concurrent calls with the same key share one run of the function, which prevents cache stampedes.
- * - Keys start with the `namespace` option, or the function's name by default. With Redis or SQLite, a function needs
- *   either a `namespace` or a unique name.
+ * - Keys start with the `namespace` option, which must be unique to the function. Only a `TTLCache` allows omitting it.
  * - `null` is cached, but `undefined` isn't.
  * - To stop waiting, pass an `AbortSignal` as an argument or as the `signal` property of an options object.
  * - To cache a method, use the `withCache` decorator, which takes the same options.
@@ -45,7 +44,7 @@ export interface MemoizeOptions<T = any, A extends any[] = any[], S = any, O = u
  * @param cache - Any cache, or a function that returns one.
  * @param fn - The function to memoize. A generic or overloaded function keeps its signatures if it returns a promise.
  * @param options - Settings such as `namespace`, `ttl`, `key`, and `tags`. Numeric durations are in **seconds**.
- * @throws `CacheConfigError` if an option is invalid, or if you pass `cache.sync`.
+ * @throws `CacheConfigError` if an option is invalid or missing, if the `namespace` is taken, or if you pass `cache.sync`.
  * @example
  * const findUser = memoize(cache, (id: number) => db.findUser(id), { namespace: 'findUser', ttl: '5m', timeout: '10s' })
  * await findUser(7) // queries the database

@@ -63,7 +63,7 @@ describe.each([
         const [make, change, read] = kinds[kind]
         for (const options of [{}, { key: read }, { when: async () => true }]) {
           await local.clear()
-          const find = withCache(cacheOf(), { namespace: 'n', ...options })(async (arg: unknown) => {
+          const find = withCache(cacheOf(), { namespace: 'n', keyThis: null, ...options })(async (arg: unknown) => {
             if (when === 'after an await') await tick()
             return read(arg)
           })
@@ -349,7 +349,7 @@ describe.each([
   it.each(['keyThis', 'key'])(
     "doesn't cache or share a result when the instance's key changes mid-call: %s",
     async (name) => {
-      const options = { namespace: 'n', [name]: tenantOf }
+      const options = { namespace: 'n', keyThis: null, [name]: tenantOf }
       const find = withCache(
         cacheOf(),
         options,
@@ -480,7 +480,6 @@ describe.each([
   it.each([
     ['`when`', { when: () => false }, 7],
     ['an async `when`', { when: async () => false }, 7],
-    ['an unknown instance', { keyThis: () => undefined }, 7],
     ['hidden state', {}, Object.defineProperty({}, 'hidden', { value: tick })],
   ])('applies to a call that bypasses the cache because of %s', async (_, bypass, argument) => {
     const [cache, options] = setUp()

@@ -24,16 +24,18 @@
  * Always passing copies would break functions that compare an argument with a constant, or write to a request.
  */
 import type { Cache } from '@mtaio/core'
-import type { Copy } from '../keys/literal-key.js'
+import type { Address } from '../keys/address.js'
 import { type Changes, isObject, Snapshot } from '../keys/snapshot.js'
 import { nameOf, warnAbout } from '../messages.js'
-import type { Address, Decorated } from '../wrapper/decorated.js'
+import type { Decorated } from '../wrapper/decorated.js'
 import { tagsFor } from '../wrapper/tags.js'
 
 /** Limits `varyingPlaces`, because property names may come from user input. */
 const MAX_PLACES = 100
 /** Passing a changed object to another call counts as a change in this place, which a recursive function makes too. */
 const PASSED_ON = '()'
+
+const NO_SNAPSHOT = /* @__PURE__ */ new Snapshot()
 
 type Invoke = (args: unknown[]) => unknown
 
@@ -70,20 +72,13 @@ function mutationsOf(decorated: Decorated): Mutations {
 }
 
 export class PinnedCall {
-  readonly key: string
-  readonly fingerprint: string | undefined
   readonly tags: readonly string[] | undefined
   /** Whether anything that the key depends on can change. */
   readonly mayChange: boolean
-  /**
-   * Shallow copies of the arguments, made while computing the key. They're only turned into a snapshot if the arguments
-   * need restoring.
-   */
-  readonly #copies: readonly Copy[]
-  readonly #snapshot: Snapshot | undefined
+  readonly #original: Snapshot
 
   /**
-   * @param address - The call's key and fingerprint. Compute this and `copies` in the same tick as the constructor
+   * @param address - The call's key and signature. Compute it in the same tick as the constructor
    *   call, before the caller can mutate the arguments.
    */
   constructor(
@@ -91,17 +86,13 @@ export class PinnedCall {
     readonly cache: Cache,
     readonly self: unknown,
     readonly args: unknown[],
-    address: Address,
-    copies: readonly Copy[] = [],
+    readonly address: Address,
   ) {
     const { key, tags } = decorated.options
-    this.#copies = copies
-    this.key = address.key
-    this.fingerprint = address.fingerprint
     const counted = key === undefined ? decorated.visibleOf(args) : args
     const hasObjects = counted.some(isObject)
     this.mayChange = hasObjects || decorated.keyReadsInstance
-    this.#snapshot = hasObjects && this.#copies.length === 0 ? this.#capture(args) : undefined
+    this.#original = hasObjects ? this.#capture(args) : NO_SNAPSHOT
     // Call `tags` after taking the snapshot, because it may also mutate the arguments, for example by sorting them.
     this.tags = tagsFor(tags, self, args)
   }
@@ -231,21 +222,17 @@ export class PinnedCall {
     return Snapshot.take(hasKey ? args : this.decorated.visibleOf(args), hasKey)
   }
 
-  get #original(): Snapshot {
-    return this.#snapshot ?? Snapshot.ofCopies(this.#copies)
-  }
-
   #restore(copiesAll: boolean): unknown[] {
     return this.#original.restore(this.args, copiesAll)
   }
 
   #matches(args: unknown[]): boolean {
-    return this.#stateOf(args) === stateAt(this)
+    return this.#stateOf(args) === stateAt(this.address)
   }
 
   #stateOf(args: unknown[]): State {
     try {
-      return stateAt(this.decorated.addressOf(this.cache, this.self, args))
+      return stateAt(this.decorated.addressOf(this.self, args))
     } catch {
       return undefined
     }
@@ -270,9 +257,9 @@ interface Changed {
   readonly changes: Changes
 }
 
-/** Includes the fingerprint, because reordering a sort object doesn't change the key. */
-function stateAt({ key, fingerprint = '' }: Address): string {
-  return key + fingerprint
+/** Includes the signature, because reordering a sort object doesn't change the key. */
+function stateAt({ key, signature }: Address): string {
+  return key + signature
 }
 
 /** Whether the function explains all of a run's changes, given the places that it's known to change. */

@@ -1,16 +1,27 @@
 /** Runs a memoized function, either as the loader of a `getOrSet` call or without the cache. */
 import type { Cache, GetOrSetOptions, Load } from '@mtaio/core'
-import { internalsOf, isPromise, parseValue, scopes, tagsOf, tagsOfChangedParts } from '@mtaio/core/engine'
-import { isInTransaction } from '../invalidation/deletions.js'
-import { noteMiss, warnIfWriteMisses } from '../invalidation/missed-results.js'
-import { followResult, inheritsTags, removeParentsQuietly } from '../invalidation/parent-entries.js'
-import { addReader } from '../invalidation/readers.js'
+import {
+  internalsOf,
+  isPromise,
+  PASSED_OVER,
+  parseValue,
+  quoted,
+  scopes,
+  tagOfKey,
+  tagsOf,
+  tagsOfPart,
+  UNMARKED,
+} from '@mtaio/core/engine'
+import { CacheConfigError } from '@mtaio/exceptions'
+import { type Changes, isInTransaction, removeChanged } from '../invalidation/changes.js'
+import { exactKeyOf, fingerprintOf, isConflict } from '../keys/address.js'
 import { signalsOf, withSignal } from '../keys/call.js'
-import { throwWithoutArguments } from '../messages.js'
-import { warnIfSplit } from '../names/warnings.js'
-import type { Decorated } from '../wrapper/decorated.js'
+import { nameOf, throwWithoutArguments } from '../messages.js'
+import { addReader, isPlain } from '../names/readers.js'
+import { type Decorated, kindOfArgument } from '../wrapper/decorated.js'
 import { streamIn } from '../wrapper/read-once.js'
 import { resultTagsOf, tagsFor } from '../wrapper/tags.js'
+import { isChanged, ownChangesIn } from '../writes/running-writes.js'
 import type { Outcome, PinnedCall } from './pinned-call.js'
 
 const MAX_WITHHELD_KEYS = 1000
@@ -36,16 +47,16 @@ export function runUncached(decorated: Decorated, self: unknown, args: unknown[]
   if (outer?.target.shared.inheritsTags) {
     try {
       const cache = decorated.cacheOf(self)
-      const [namespace, key] = [internalsOf(cache).namespace, decorated.keyIfAny(cache, self, args)]
+      const [namespace, key] = [internalsOf(cache).namespace, decorated.keyIfAny(self, args)]
       if (key !== undefined) followResult(cache, key)
-      if (namespace && options.resultTags) {
+      if (options.resultTags) {
         passTagsOn = async (pending) => {
           const result = await pending
           outer.usePart(namespace, await resultTagsOf(options, self, result, false))
           return result
         }
       }
-      if (namespace) outer.usePart(namespace, tagsOf(tagsFor(options.tags, self, args) ?? []))
+      outer.usePart(namespace, tagsOf(tagsFor(options.tags, self, args) ?? []))
     } catch {
       // Ignore the error: `when` may exist to guard `tags` against arguments that it can't handle, such as a missing
       // user.
@@ -71,92 +82,156 @@ async function parsed(schema: GetOrSetOptions['schema'], key: string, pending: u
   return schema && result !== undefined ? parseValue(schema, key, result, advice) : result
 }
 
+/** With `inheritTags`, links the entry that's being loaded to a result, so that changing the result invalidates it too. */
+export function followResult(cache: Cache, key: string): void {
+  const parent = scopes.load
+  const namespace = parent && internalsOf(cache).namespace
+  if (namespace?.shared.inheritsTags) parent?.usePart(namespace, tagsOfPart(key))
+}
+
 /**
  * Returns the cached result or runs the function, for calls that the synchronous in-memory lookup didn't serve. It uses
  * `getOrSet`, which handles database transactions, hooks, and `verifyHits`.
  */
 export function readOrRun(pinned: PinnedCall, loading: GetOrSetOptions | undefined): Promise<unknown> {
-  const { decorated, self, args } = pinned
-  const { original, options } = decorated
-  const { cache, key, fingerprint, tags } = pinned
+  if (loading?.force) return refresh(pinned, loading)
+  const changes = ownChangesIn(internalsOf(pinned.cache).namespace)
+  return changes.length === 0 ? read(pinned, loading) : readInWrite(pinned, loading, changes)
+}
+
+async function readInWrite(
+  pinned: PinnedCall,
+  loading: GetOrSetOptions | undefined,
+  changes: readonly Changes[],
+): Promise<unknown> {
+  const { decorated, cache, self, address } = pinned
+  const key = decorated.conflicts.has(address) ? exactKeyOf(address) : address.key
+  if (!(await isChanged(pinned, key, changes))) return read(pinned, loading)
+  return runUncached(decorated, self, pinned.originalArguments(), cache)
+}
+
+function read(pinned: PinnedCall, loading: GetOrSetOptions | undefined): Promise<unknown> {
+  if (scopes.inheritsTags) followResult(pinned.cache, pinned.address.key)
+  const { decorated, address } = pinned
+  if (isLoadedByOuterCall(pinned)) decorated.conflicts.add(address)
+  return getOrLoad(pinned, loading, decorated.conflicts.has(address))
+}
+
+/**
+ * Whether an enclosing call with another signature is loading the same key, as when a method calls itself on another
+ * instance. The cache would mistake that for a cycle.
+ */
+function isLoadedByOuterCall({ decorated, address }: PinnedCall): boolean {
+  for (let run = scopes.load; run; run = run.outer?.run) {
+    if (run.key !== address.key) continue
+    return (
+      (run.fingerprint ?? UNMARKED) !== fingerprintOf(address.signature, decorated.options.resultTags !== undefined)
+    )
+  }
+  return false
+}
+
+/** Replaces the result under the plain key, and then removes those of other spellings and the entries built from any. */
+async function refresh(pinned: PinnedCall, loading: GetOrSetOptions): Promise<unknown> {
+  const { decorated, cache, address } = pinned
+  let hasSourceFailed = false
+  try {
+    return await getOrLoad(pinned, loading, false, () => (hasSourceFailed = true))
+  } finally {
+    // If the function failed, the previous result stays cached, except in a transaction, which always deletes it.
+    //
+    // If the refresh times out, this runs before the new result is stored, so an entry that's rebuilt in between keeps
+    // the stale value. For slow functions, `invalidate` avoids this race.
+    if (!hasSourceFailed || isInTransaction(cache)) {
+      decorated.conflicts.resolve(address)
+      // `refresh` must return its result even during a cache outage. The invalidation is then queued.
+      const report = (error: unknown): void => internalsOf(cache).namespace.reportError(error)
+      await removeChanged(cache, { keys: [address.key] }, []).catch(report)
+    }
+  }
+}
+
+/**
+ * @param isExact - Whether to use the call's exact key, because another spelling has held the plain one.
+ * @param onFailure - Called if the function throws.
+ */
+function getOrLoad(
+  pinned: PinnedCall,
+  loading: GetOrSetOptions | undefined,
+  isExact: boolean,
+  onFailure?: () => void,
+): Promise<unknown> {
+  const { decorated, self, args, cache, address } = pinned
+  const { options, conflicts } = decorated
+  const key = isExact ? exactKeyOf(address) : address.key
   const signals = signalsOf(args)
-  if (loading?.force) {
-    warnIfSplit(decorated, cache, self)
-    warnIfWriteMisses({ writer: decorated, args, keys: [key] })
-  } else decorated.recentKeys.add(key)
   /** The outcome of this call's own run, if it gave `getOrSet` no value. */
   let own: Outcome | undefined
   const load: Load<unknown> = async (context) => {
-    addReader(cache, options.namespace ?? decorated.prefixes.of(cache, self).namespace, decorated)
-    noteMiss(decorated, args, key)
-    const invoke = (given: unknown[]): unknown =>
-      original.apply(self, signals.length === 0 ? given : withSignal(given, context.signal))
-    const outcome = pinned.mayChange ? await pinned.run(invoke) : { result: await invoke(args), isForKey: true }
-    const { result, isForKey } = outcome
-    const chosen = isForKey ? decorated.ttlOf(self, result) : 0
-    const ttl = isPromise(chosen) ? await chosen : chosen
-    if (ttl !== undefined) context.setTtl(ttl)
-    if (options.resultTags) context.setTags(await resultTagsOf(options, self, result, ttl !== 0))
-    const isWithheld = ttl === 0 && (!isForKey || streamIn(result) !== undefined)
-    if (isWithheld) noteWithheld(key)
-    else if (result !== undefined) return result
-    own = outcome
-    return undefined
+    if (!isExact && isConflict((context as { [PASSED_OVER]?: string })[PASSED_OVER], address)) {
+      // Leave the other call's result alone. This load's callers try again with the exact key.
+      conflicts.add(address)
+      noteWithheld(key)
+      return context.noStore()
+    }
+    try {
+      noteMiss(pinned)
+      const invoke = (given: unknown[]): unknown =>
+        decorated.load(self, signals.length === 0 ? given : withSignal(given, context.signal))
+      const outcome = pinned.mayChange ? await pinned.run(invoke) : { result: await invoke(args), isForKey: true }
+      const { result, isForKey } = outcome
+      const chosen = isForKey ? decorated.ttlOf(self, result) : 0
+      const ttl = isPromise(chosen) ? await chosen : chosen
+      if (ttl !== undefined) context.setTtl(ttl)
+      if (options.resultTags) context.setTags(await resultTagsOf(options, self, result, ttl !== 0))
+      const isWithheld = ttl === 0 && (!isForKey || streamIn(result) !== undefined)
+      if (isWithheld) noteWithheld(key)
+      else if (result !== undefined) return result
+      own = outcome
+      return undefined
+    } catch (error) {
+      onFailure?.()
+      throw error
+    }
   }
   const signal = signals.length > 1 ? AbortSignal.any(signals) : signals[0]
+  const fingerprint = fingerprintOf(address.signature, options.resultTags !== undefined)
   // Pass the tags up front, so that a call made after they're invalidated doesn't join an older in-flight load.
-  const how = (signal ?? fingerprint ?? tags) === undefined ? loading : { ...loading, signal, fingerprint, tags }
+  const tags = isExact
+    ? [...(pinned.tags ?? internalsOf(cache).loading.tags ?? []), tagOfKey(address.key)]
+    : pinned.tags
   const withheldBefore = withheldKeys
-  const answer = scopes.inheritsTags ? getOrSetPart(cache, key, load, how) : cache.getOrSet(key, load, how)
+  const answer = cache.getOrSet(key, load, { ...loading, signal, fingerprint, tags })
   const fail = (error: unknown): never => throwWithoutArguments(error, key)
   return Promise.resolve(answer).then((result) => {
     if (result !== undefined) return result
+    if (own === undefined && !isExact && !loading?.force && conflicts.has(address))
+      return getOrLoad(pinned, loading, true)
     const mayBeWithheld = withheldKeys !== withheldBefore || withheldKeys.has(key)
     if (own === undefined && !mayBeWithheld) return undefined
-    const pending = own ? own.result : original.apply(self, pinned.originalArguments())
+    const pending = own ? own.result : decorated.original.apply(self, pinned.originalArguments())
     return parsed(schemaOf(decorated, cache), key, pending).catch(fail)
   }, fail)
+}
+
+/** Does the bookkeeping that hits can skip. */
+function noteMiss({ decorated, cache, self, args, address }: PinnedCall): void {
+  const internals = internalsOf(cache)
+  const { namespace, ambiguousName } = decorated.owners.of(self)
+  if (ambiguousName !== undefined && !isPlain(internals)) {
+    throw new CacheConfigError(
+      `two classes named ${quoted(ambiguousName)} have ${nameOf(decorated)}, and processes can't tell them apart: give ` +
+        'each a unique name, or identify them with `keyThis`, as in `keyThis: (self) => self.table`',
+    )
+  }
+  // A method's default namespace isn't known before its first call, and the registry may have dropped any reader.
+  addReader(decorated, internals, namespace)
+  const kind = kindOfArgument(args[0], address.key)
+  if (kind !== undefined) decorated.argumentKinds.add(kind)
 }
 
 function noteWithheld(key: string): void {
   // Replace a full set instead of clearing it, so that waiting callers can tell that their key may have been dropped.
   if (withheldKeys.size === MAX_WITHHELD_KEYS) withheldKeys = new Set()
   withheldKeys.add(key)
-}
-
-/**
- * Calls `getOrSet` when `inheritTags` is in use. If another entry's loader made this call, that parent entry is
- * recorded as depending on the result. For `refresh`, the entries that depend on the result are invalidated instead.
- */
-function getOrSetPart(
-  cache: Cache,
-  key: string,
-  load: Load<unknown>,
-  how: GetOrSetOptions | undefined,
-): Promise<unknown> {
-  if (how?.force && inheritsTags(cache)) return refreshPart(cache, key, load, how)
-  followResult(cache, key)
-  return cache.getOrSet(key, load, how)
-}
-
-async function refreshPart(cache: Cache, key: string, load: Load<unknown>, how: GetOrSetOptions): Promise<unknown> {
-  let hasSourceFailed = false
-  const watched: Load<unknown> = async (context) => {
-    try {
-      return await load(context)
-    } catch (error) {
-      hasSourceFailed = true
-      throw error
-    }
-  }
-  try {
-    return await cache.getOrSet(key, watched, how)
-  } finally {
-    // Invalidate the entries that were built from the previous result. That's unnecessary if the function failed,
-    // because the result then stays cached (except in a transaction, which always deletes it).
-    //
-    // If the refresh times out, this runs before the new result is stored, so an entry that's rebuilt in between keeps
-    // the stale value. For slow functions, `invalidate` avoids this race.
-    if (!hasSourceFailed || isInTransaction(cache)) await removeParentsQuietly(cache, tagsOfChangedParts([key]))
-  }
 }

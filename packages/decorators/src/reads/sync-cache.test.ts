@@ -24,11 +24,8 @@ it.each([{}, { namespace: 'n' }, { when: async () => true }])(
   },
 )
 
-it('cachePut and cacheEvict work on cache.sync', async () => {
-  const cache = new TTLCache<number>()
-  const options = { namespace: 'n', key: (n: number) => n }
-  await cachePut(syncOf(cache), options)(async (n: number) => n)(1)
-  expect(cache.sync.get('n:(1)')).toBe(1)
-  await cacheEvict(syncOf(cache), options)(async (n: number) => n)(1)
-  expect(cache.sync.has('n:(1)')).toBe(false)
+it('cachePut and cacheEvict reject cache.sync', () => {
+  const [sync, options] = [syncOf(new TTLCache()), { namespace: 'n', key: (n: number) => n }]
+  expect(() => cachePut(sync, options)).toThrow(REFUSAL)
+  expect(() => cacheEvict(sync, options)).toThrow(REFUSAL)
 })

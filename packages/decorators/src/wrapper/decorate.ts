@@ -5,7 +5,6 @@
 import {
   checkFunction,
   checkOptions,
-  internalsOf,
   type OptionChecks,
   parseDurationOrZero,
   quoted,
@@ -16,7 +15,7 @@ import { CacheConfigError } from '@mtaio/exceptions'
 import { nameOf } from '../messages.js'
 import { declare, declareIn } from '../names/members.js'
 import type { AnyFunction, CallOptions } from '../types.js'
-import { Decorated } from './decorated.js'
+import { checkCache, Decorated, type Placement } from './decorated.js'
 
 type CommonName = Exclude<keyof CallOptions, 'ttl' | 'unless' | 'resultTags'>
 
@@ -58,6 +57,7 @@ export type Call = (self: unknown, args: unknown[]) => unknown
  */
 export function decorator(
   what: string,
+  role: 'reader' | 'writer',
   source: unknown,
   options: Decorated['options'],
   further: Readonly<Record<string, true>>,
@@ -66,11 +66,12 @@ export function decorator(
   if (typeof source !== 'function' && typeof (source as { getOrSet?: unknown } | null)?.getOrSet !== 'function') {
     throw new CacheConfigError(`${what} needs a cache, or a function that returns one, not ${quoted(source)}`)
   }
-  if (typeof source !== 'function') internalsOf(source, what)
+  if (typeof source !== 'function') checkCache(source, what)
   const known = Object.fromEntries(Object.keys({ ...COMMON, ...further }).map((name) => [name, undefined]))
   checkOptions<Record<string, unknown>>(options, known, CHECKS, what)
-  const wrap = (original: AnyFunction, member?: string | symbol) => {
-    const decorated = new Decorated(source, options, original, member)
+  const wrap = (original: AnyFunction, placement?: Placement) => {
+    const decorated = new Decorated(source, options, original, placement, role === 'reader')
+    refuseGenerator(decorated)
     decorated.wrapper = wrapperOf(decorated, callsOf(decorated))
     return decorated
   }
@@ -80,7 +81,7 @@ export function decorator(
       const place = typeof descriptor?.value === 'function' ? 'value' : 'get'
       const original: AnyFunction | undefined = descriptor?.[place]
       if (descriptor === undefined || original === undefined) throw misplaced(what, second)
-      const decorated = wrap(original, second)
+      const decorated = wrap(original, { member: second, isStatic: typeof target === 'function' })
       declare(decorated, target as object)
       descriptor[place] = decorated.wrapper
       return undefined
@@ -91,10 +92,11 @@ export function decorator(
       if (kind !== 'method' && kind !== 'getter') throw misplaced(what, name)
       if (context.private) {
         // Private members need a `namespace`, because a class and its subclass can each have one with the same name.
-        if (options.namespace !== undefined) return wrap(target as AnyFunction).wrapper
+        if (options.namespace !== undefined)
+          return wrap(target as AnyFunction, { member: undefined, isStatic: context.static }).wrapper
         throw new CacheConfigError(`${what} needs a \`namespace\` for the private member ${String(name)}`)
       }
-      const decorated = wrap(target as AnyFunction, name)
+      const decorated = wrap(target as AnyFunction, { member: name, isStatic: context.static })
       context.addInitializer(function (this: unknown) {
         declareIn(decorated, this)
       })
@@ -106,13 +108,13 @@ export function decorator(
   }
 }
 
+function refuseGenerator(decorated: Decorated): void {
+  if (!/Generator/.test(Object.prototype.toString.call(decorated.original))) return
+  throw new CacheConfigError(`${nameOf(decorated)} is a generator, whose items can be read only once: return an array`)
+}
+
 function wrapperOf(decorated: Decorated, { call, ...controls }: { call: Call } & Record<string, Call>) {
   const { original, member } = decorated
-  if (/Generator/.test(Object.prototype.toString.call(original))) {
-    throw new CacheConfigError(
-      `${nameOf(decorated)} is a generator, whose items can be read only once: return an array`,
-    )
-  }
   // The wrapper isn't `async`, which would add an extra promise to every hit. Method syntax ensures that, like an async
   // function, it can't be called with `new`.
   const { wrapper } = {

@@ -1,128 +1,125 @@
 /** Represents a decorated function or member. It determines each call's cache, key (`namespace:arguments`), and TTL. */
 import type { Cache, Duration } from '@mtaio/core'
-import { andThen, internalsOf, isPromise, type MaybePromise, quoted, warn } from '@mtaio/core/engine'
-import { CacheConfigError, CacheKeyError, CacheValueError } from '@mtaio/exceptions'
 import {
-  argumentKey,
-  ClassNames,
-  type Encoding,
-  encodeList,
-  HiddenStateError,
-  simpleKey,
-  TooLargeError,
-} from '../keys/argument-key.js'
+  andThen,
+  type CacheInternals,
+  internalsOf,
+  isPromise,
+  isSyncApi,
+  type MaybePromise,
+  quoted,
+  warn,
+} from '@mtaio/core/engine'
+import { CacheConfigError, CacheKeyError, CacheValueError } from '@mtaio/exceptions'
+import { type Address, Conflicts } from '../keys/address.js'
+import { type Spelling, simpleKey, spellArguments, spellInstance } from '../keys/argument-key.js'
 import { countVisibleArguments, isArrayCallback, withoutSignals } from '../keys/call.js'
 import { lacksSource } from '../keys/function-source.js'
-import type { Copy } from '../keys/literal-key.js'
 import { isPlainObject } from '../keys/plain-objects.js'
-import { RecentKeys } from '../keys/recent-keys.js'
+import { bypassesCache, HiddenStateError, TooLargeError } from '../keys/refusals.js'
 import { isObject } from '../keys/snapshot.js'
-import { sortOrderOf } from '../keys/sort-order.js'
-import { plainEncodingsOf } from '../keys/variants.js'
 import { nameOf, warnAbout } from '../messages.js'
-import { CodeIdentity } from '../names/code-identity.js'
+import { ClassMarks } from '../names/marks.js'
 import { hasMemberBefore } from '../names/members.js'
-import { namingOf } from '../names/namespace.js'
-import { type Prefix, Prefixes } from '../names/prefixes.js'
-import { type Contents, contentsOf, identityOf } from '../names/registry.js'
+import { type Owner, Owners } from '../names/owners.js'
 import type { AnyFunction, CallOptions } from '../types.js'
-import type { CollisionWarning } from './namespace-collisions.js'
 import { streamIn } from './read-once.js'
-import { type SharingWarning, warnIfFieldIsShared } from './shared-instances.js'
+import { callWithoutThis } from './without-this.js'
 
-/** Where a result is stored. */
-export interface Address {
-  readonly key: string
-  /**
-   * A hash that's stored with the result to identify the code that produced it. It's set if a function or class name in
-   * the key could refer to different code in another process, and also records the order of a sort argument.
-   */
-  readonly fingerprint: string | undefined
+/** Where a decorated method or getter is declared. */
+export interface Placement {
+  /** Its name, unless it's private. */
+  readonly member: string | symbol | undefined
+  readonly isStatic: boolean
 }
 
+/** The parts of an address that depend on the caller. */
+type Place = Pick<Owner, 'prefix' | 'mark'>
+
+const NO_INSTANCE: Spelling = { plain: '', signature: '' }
+
 export class Decorated {
-  /** Whether this is a memoized function, as opposed to `cachePut` or `cacheEvict`. */
-  keepsResults = false
-  /** Detects instances that share results by accident. It's cleared after the first warning. */
-  sharingWarning: SharingWarning | undefined
-  /** Detects other functions that use the same keys. */
-  collisionWarning: CollisionWarning | undefined
-  /**
-   * Set if this may be an instance's field that shares results by accident. It holds the cache's contents at the last
-   * check, and the next check is due once they've ended.
-   */
-  fieldCheck: Contents | undefined
-  /** The keys of the latest calls, except for in-memory hits, which must stay fast. */
-  readonly recentKeys: RecentKeys = new RecentKeys()
+  readonly member: string | symbol | undefined
+  readonly isMethod: boolean
+  readonly hasResultsPerInstance: boolean
   /** Whether the key may depend on the instance, which can change during a call. */
   readonly keyReadsInstance: boolean
   /** The wrapper that replaces the original function. */
   wrapper: AnyFunction | undefined
   /** The prototype or class that declares the member, once it's known. */
   owner: object | undefined
-  readonly #code: CodeIdentity = new CodeIdentity(this)
-  readonly prefixes: Prefixes = new Prefixes(this, this.#code)
+  readonly #classes = new ClassMarks()
+  readonly owners: Owners = new Owners(this, this.#classes)
+  readonly conflicts: Conflicts = new Conflicts()
+  /** The kinds of first argument that its misses have had. They reveal a writer that needs a `key`. */
+  readonly argumentKinds: Set<ArgumentKind> = new Set()
   readonly #visible: number
   /** Whether the key depends only on the arguments (no `key` or `keyThis`), and the function can read at least one. */
   readonly #isKeyedByArguments: boolean
-  readonly #classNames = new ClassNames()
 
   /**
-   * @param source - the cache, or a function of `this` that returns it
-   * @param member - the name of a method or getter
+   * @param source - The cache, or a function of `this` that returns it.
+   * @param keepsResults - Whether this is a memoized function, as opposed to `cachePut` or `cacheEvict`.
    */
   constructor(
     readonly source: unknown,
     readonly options: CallOptions<any, any[], any, any, true>,
     readonly original: AnyFunction,
-    readonly member: string | symbol | undefined,
+    placement: Placement | undefined,
+    readonly keepsResults: boolean,
   ) {
-    this.#visible = countVisibleArguments(original)
-    this.#isKeyedByArguments = this.#visible > 0 && options.key === undefined && !options.keyThis
     const { key, keyThis } = options
+    this.member = placement?.member
+    this.isMethod = placement !== undefined
+    this.hasResultsPerInstance = keepsResults && placement?.isStatic === false && keyThis === undefined
+    this.#visible = countVisibleArguments(original)
+    this.#isKeyedByArguments = this.#visible > 0 && key === undefined && !keyThis
     this.keyReadsInstance =
       Boolean(keyThis) || (key !== undefined && (lacksSource(key) || /\bthis\b/.test(String(key))))
   }
 
   cacheOf(self: unknown): Cache {
-    const cache: Cache = typeof this.source === 'function' ? this.source.call(self, self) : this.source
-    if (typeof cache?.getOrSet === 'function') return cache
-    throw new CacheConfigError(`the cache callback for ${nameOf(this)} did not return a cache`)
+    if (typeof this.source !== 'function') return this.source as Cache
+    const cache: Cache = this.source.call(self, self)
+    if (typeof cache?.getOrSet !== 'function') {
+      throw new CacheConfigError(`the cache callback for ${nameOf(this)} did not return a cache`)
+    }
+    checkCache(cache, 'a memoized function or writer')
+    return cache
   }
 
   /** Whether a call on `self` would use this cache. A callback may return a new handle to it each time. */
   usesCache(self: unknown, cache: Cache): boolean {
-    return identityOf(this.cacheOf(self)) === identityOf(cache)
+    return internalsOf(this.cacheOf(self)).namespace === internalsOf(cache).namespace
   }
 
-  keyOf(cache: Cache, self: unknown, args: unknown[], encoding?: Encoding): string {
-    const own = this.argumentKeyOf(self, args, encoding)
-    return this.prefixOf(cache, self, encoding) + own
+  /** Runs the function for a result that will be cached. */
+  load(self: unknown, args: unknown[]): unknown {
+    const isUnidentified = !this.isMethod && this.options.keyThis === undefined && isObject(self)
+    return isUnidentified ? callWithoutThis(this, args) : this.original.apply(self, args)
   }
 
-  /**
-   * Computes a call's cache key and fingerprint.
-   *
-   * @param copies - Receives copies of the argument objects, if they're plain data and the key is built from them.
-   * @param known - The result of `prefixes.known`, if the caller already has it.
-   */
-  addressOf(cache: Cache, self: unknown, args: unknown[], copies?: Copy[], known?: Prefix): Address {
-    const only = args.length === 1 && this.#isKeyedByArguments ? args[0] : undefined
-    if (typeof only === 'string' || typeof only === 'number') {
-      // Fast path: a single string or number has no signals or class instances to handle, and nothing to copy.
-      const { text, fingerprint } = this.#prefixOfCall(cache, self, known)
-      return { key: text + argumentKey(args, this.#classNames), fingerprint }
+  addressOf(self: unknown, args: unknown[], owner: Place = this.owners.of(self)): Address {
+    const identity = this.identityOf(self, args)
+    let spelling: Spelling
+    try {
+      spelling = this.spell(identity)
+    } catch (error) {
+      // An argument that the function ignores mustn't fail the call.
+      const mayBeIgnored = this.#mayIgnoreSomeOf(args)
+      throw mayBeIgnored && error instanceof CacheKeyError ? new HiddenStateError(error.message) : error
     }
-    const classes: object[] = []
-    const visible = this.visibleOf(args)
-    const identity = this.#identityOf(self, args, visible)
-    const own = this.#encode(identity, visible, { classes, copies })
-    const instance = this.#instanceKeyOf(self, { classes })
-    const { text, named, fingerprint } = this.#prefixOfCall(cache, self, known)
-    const ofCode = classes.length === 0 ? fingerprint : this.#code.fingerprintOf(cache, named, classes)
-    let sortOrders = ''
-    if (this.keepsResults) for (const part of identity) sortOrders += sortOrderOf(part)
-    return { key: text + instance + own, fingerprint: sortOrders === '' ? ofCode : (ofCode ?? '') + sortOrders }
+    return this.addressFrom(owner, self, spelling)
+  }
+
+  addressFrom({ prefix, mark }: Place, self: unknown, own: Spelling): Address {
+    const instance = this.instanceOf(self)
+    const ofInstance = instance.signature === '' ? '' : `${instance.signature}/`
+    return {
+      key: prefix + instance.plain + own.plain,
+      prefixLength: prefix.length + instance.plain.length,
+      signature: mark + ofInstance + own.signature,
+    }
   }
 
   /**
@@ -133,49 +130,26 @@ export class Decorated {
     return args.length === 1 && this.#isKeyedByArguments ? simpleKey(args[0]) : undefined
   }
 
-  #prefixOfCall(cache: Cache, self: unknown, known: Prefix | undefined): Prefix {
-    const prefix = known ?? this.prefixes.of(cache, self)
-    this.warnIfShared(cache, self, prefix)
-    if (this.fieldCheck?.hasEnded && isObject(self)) {
-      this.fieldCheck = contentsOf(cache)
-      warnIfFieldIsShared(this, cache, self, prefix)
-    }
-    return prefix
-  }
-
-  /** Warns once if a second instance uses the same keys. */
-  warnIfShared(cache: Cache, self: unknown, prefix: Prefix): void {
-    if (this.sharingWarning?.check(cache, self, prefix)) this.sharingWarning = undefined
-  }
-
-  /** Returns the call's cache key, or `undefined` if computing it throws. */
-  keyIfAny(cache: Cache, self: unknown, args: unknown[]): string | undefined {
+  /** Returns the call's plain key, or `undefined` if computing it throws. */
+  keyIfAny(self: unknown, args: unknown[], prefix?: string): string | undefined {
     try {
-      return this.keyOf(cache, self, args)
+      return this.addressOf(self, args, prefix === undefined ? undefined : { prefix, mark: '' }).key
     } catch {
       return undefined
     }
   }
 
-  /**
-   * Returns the call's key, followed by the keys for other kinds of plain object.
-   *
-   * @param plain - The kinds of plain object to cover.
-   */
-  keysToRemove(
-    cache: Cache,
-    self: unknown,
-    args: unknown[],
-    plain: readonly Encoding[] = plainEncodingsOf(args),
-  ): string[] {
-    if (!this.#mayIgnoreSomeOf(args)) return this.#keysOf(cache, self, args, plain)
+  /** Returns the plain keys that a write with these arguments changes. There are none if they bypass the cache. */
+  keysToRemove(cache: Cache, self: unknown, args: unknown[], prefix: string): string[] {
+    const keysOf = (some: unknown[]): string[] =>
+      unlessUncacheable(cache, () => [this.addressOf(self, some, { prefix, mark: '' }).key]) ?? []
+    if (!this.#mayIgnoreSomeOf(args)) return keysOf(args)
     // It's unknown which of the extra arguments the reader got. Frameworks append one, such as a context or an event.
-    const counts = new Set([args.length, args.length - 1, this.original.length])
-    return [...counts].flatMap((count) => {
+    const keys = [args.length, args.length - 1, this.original.length].flatMap((count) => {
       const some = args.slice(0, count)
-      const isUnusable = this.#mayIgnoreSomeOf(some) && this.keyIfAny(cache, self, some) === undefined
-      return isUnusable ? [] : this.#keysOf(cache, self, some, plain)
+      return this.#mayIgnoreSomeOf(some) ? (this.keyIfAny(self, some, prefix) ?? []) : keysOf(some)
     })
+    return [...new Set(keys)]
   }
 
   /** Without the function's source, the key includes arguments that it may ignore, such as a button's event. */
@@ -183,46 +157,21 @@ export class Decorated {
     return this.options.key === undefined && args.length > this.original.length && lacksSource(this.original)
   }
 
-  #keysOf(cache: Cache, self: unknown, args: unknown[], plain: readonly Encoding[]): string[] {
-    const key = unlessUncacheable(cache, () => this.keyOf(cache, self, args))
-    if (key === undefined) return []
-    const mayHaveObjects = /[{#]/.test(key)
-    // Only the arguments vary, because the reader and the writer build the instance's part with the same `keyThis`.
-    const plainKeyIn = (encoding: Encoding): string =>
-      this.prefixOf(cache, self) + this.argumentKeyOf(self, args, encoding)
-    const plainKeys = mayHaveObjects ? unlessUncacheable(cache, () => plain.map(plainKeyIn)) : undefined
-    return [...new Set([key, ...(plainKeys ?? [])])]
-  }
-
-  /** Returns the part of the key that comes from the arguments or the `key` option. */
-  argumentKeyOf(self: unknown, args: unknown[], encoding?: Encoding): string {
-    const visible = this.visibleOf(args)
-    return this.#encode(this.#identityOf(self, args, visible), visible, encoding)
-  }
-
-  /** Returns the values that identify a call: its `visible` arguments without signals, or the result of `key`. */
-  #identityOf(self: unknown, args: unknown[], visible: unknown[]): readonly unknown[] {
+  /** Returns the values that identify a call: its visible arguments without signals, or the result of `key`. */
+  identityOf(self: unknown, args: unknown[]): readonly unknown[] {
     const { key } = this.options
-    if (key === undefined && isArrayCallback(visible) && this.original.length < 3) this.#warnAboutArrayCallback()
-    const identity = key === undefined ? withoutSignals(visible) : [key.apply(self, args)]
-    const own = identity[0]
-    if (key !== undefined && (own === undefined || isPromise(own))) {
-      throw new CacheKeyError(`\`key\` of ${nameOf(this)} returned ${quoted(own)}, which is not a valid key`)
+    if (key === undefined) {
+      const visible = this.visibleOf(args)
+      if (isArrayCallback(visible) && this.original.length < 3) this.#warnAboutArrayCallback()
+      return withoutSignals(visible)
     }
-    return identity
+    const own = key.apply(self, args)
+    if (own !== undefined && !isPromise(own)) return [own]
+    throw new CacheKeyError(`\`key\` of ${nameOf(this)} returned ${quoted(own)}, which is not a valid key`)
   }
 
-  #encode(identity: readonly unknown[], visible: unknown[], encoding: Encoding | undefined): string {
-    // `copies` is used to restore the arguments if the caller mutates them. Don't collect copies when encoding derived
-    // values, such as the result of `key`, because they aren't the argument objects.
-    const used = identity === visible ? encoding : { ...encoding, copies: undefined }
-    try {
-      return argumentKey(identity, this.#classNames, used)
-    } catch (error) {
-      // An argument that the function ignores mustn't fail the call.
-      const mayBeIgnored = this.#mayIgnoreSomeOf(visible)
-      throw mayBeIgnored && error instanceof CacheKeyError ? new HiddenStateError(error.message) : error
-    }
+  spell(identity: readonly unknown[]): Spelling {
+    return spellArguments(identity, this.#classes)
   }
 
   /**
@@ -245,31 +194,22 @@ export class Decorated {
     return args.length > this.#visible ? args.slice(0, this.#visible) : args
   }
 
-  /** Returns the prefix that all keys for this function and instance share. */
-  prefixOf(cache: Cache, self: unknown, encoding?: Encoding): string {
-    const instance = this.#instanceKeyOf(self, encoding)
-    return `${namingOf(this, cache, self).namespace}:${instance}`
-  }
-
-  #instanceKeyOf(self: unknown, encoding?: Encoding): string {
-    const { keyThis } = this.options
-    return keyThis ? encodeList([keyThis.call(self, self)], this.#classNames, encoding) : ''
-  }
-
   /**
-   * Whether `keyThis` fails to identify the instance, for example because it returns an unset field. Warns once if so.
+   * Returns the part of the key that comes from `keyThis`.
+   *
+   * @throws `CacheConfigError` if any of it is `undefined`, as a misspelled field is for every instance.
    */
-  isInstanceUnknown(self: unknown): boolean {
+  instanceOf(self: unknown): Spelling {
     const { keyThis } = this.options
-    if (!keyThis || !isBlank(keyThis.call(self, self))) return false
-    const text = `\`keyThis\` of ${nameOf(this)} returned undefined`
-    warnAbout(
-      this,
-      'unknown instance',
-      `${text}, so the call does not use the cache: return an ID for the instance, or null to share results`,
-      'MTAIO_UNCACHED_CALL',
+    if (!keyThis) return NO_INSTANCE
+    const identity = keyThis.call(self, self)
+    // Spell it first, which rejects a circular structure.
+    const spelling = spellInstance(identity, this.#classes)
+    if (!holdsUndefined(identity)) return spelling
+    throw new CacheConfigError(
+      `the result of \`keyThis\` for ${nameOf(this)} is or contains undefined, so it can't tell instances apart: check ` +
+        'the field names. For an optional field, write `self.tenant ?? null`. To bypass the cache, use `when`',
     )
-    return true
   }
 
   /**
@@ -336,22 +276,32 @@ export function unlessUncacheable<R>(cache: Cache, derive: () => R): R | undefin
   try {
     return derive()
   } catch (error) {
-    const isTooLarge = error instanceof TooLargeError
-    if (!isTooLarge && !(error instanceof HiddenStateError)) throw error
-    const namespace = isTooLarge ? internalsOf(cache).namespace : undefined
-    if (namespace) namespace.reportError(error)
+    if (!bypassesCache(error)) throw error
+    if (error instanceof TooLargeError) internalsOf(cache).namespace.reportError(error)
     else
-      warn(
-        isTooLarge ? 'large arguments' : 'hidden state',
-        `a call does not use the cache, because ${error.message}`,
-        'MTAIO_UNCACHED_CALL',
-      )
+      warn('hidden state', `a call does not use the cache, because ${(error as Error).message}`, 'MTAIO_UNCACHED_CALL')
     return undefined
   }
 }
 
-/** Whether a value is `undefined`, or a non-empty array or object that contains only `undefined`. */
-function isBlank(identity: unknown): boolean {
-  const parts = Array.isArray(identity) || isPlainObject(identity) ? Object.values(identity) : [identity]
-  return parts.length > 0 && parts.every((part) => part === undefined)
+function holdsUndefined(value: unknown): boolean {
+  if (Array.isArray(value) || isPlainObject(value)) return Object.values(value).some(holdsUndefined)
+  return value === undefined
+}
+
+/** Returns the internals of a cache that decorators can use. */
+export function checkCache(cache: unknown, what: string): CacheInternals {
+  const internals = internalsOf(cache, what)
+  if (!isSyncApi(cache, internals)) return internals
+  const wayOut = 'pass the cache itself, or call cache.sync.getOrSet inside a synchronous function'
+  throw new CacheConfigError(`a memoized function returns a promise, so it cannot use cache.sync: ${wayOut}`)
+}
+
+type ArgumentKind = 'id' | 'object'
+
+/** Classifies a call's first argument, given its key. An ID object, such as an `ObjectId`, is spelled without braces. */
+export function kindOfArgument(first: unknown, key: string): ArgumentKind | undefined {
+  if (first === undefined || first === null || Array.isArray(first)) return undefined
+  if (isPlainObject(first)) return 'object'
+  return isObject(first) && key.includes('({}{') ? 'object' : 'id'
 }

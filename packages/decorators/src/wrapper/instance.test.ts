@@ -37,10 +37,10 @@ const CLASSES = `
     @cacheEvict(cache, { tags(id) { return this.tagsOf(id) }, when() { return this.isOn } })
     async remove(id) {}
 
-    @withCache(cache, { namespace: 'tagged', tags() { return [String(this.seconds)] } })
+    @withCache(cache, { namespace: 'tagged', keyThis: null, tags() { return [String(this.seconds)] } })
     async tagged(id) { return { id } }
 
-    @withCache(cache, { namespace: 'timed', ttl() { return this.seconds } })
+    @withCache(cache, { namespace: 'timed', keyThis: null, ttl() { return this.seconds } })
     async timed(id) { return { id } }
   }
   class Admin {
@@ -85,7 +85,7 @@ describeConventions(({ run }) => {
     const { cache, users, admin } = open()
     await Promise.all([users.tagged(7), users.timed(7)])
     await Promise.all([admin.tagged({ id: 7, name: 'Ada' }), admin.tagged({ id: 8 }), admin.timed({ id: 7 })])
-    expect([...cache.sync.keys()]).toEqual(['tagged:(7)'])
-    expect(await cache.getEntry('tagged:(7)')).toMatchObject({ value: { name: 'Ada' }, tags: ['60'] })
+    expect([...cache.sync.keys()]).toEqual(['tagged:7'])
+    expect(await cache.getEntry('tagged:7')).toMatchObject({ value: { name: 'Ada' }, tags: ['60'] })
   })
 })

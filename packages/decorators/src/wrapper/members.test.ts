@@ -24,7 +24,7 @@ beforeEach(() => {
 
 const keys = () => [...cache.sync.keys()].sort()
 /** A cache that `withCache` treats as shared with other processes when it derives names. */
-const shared = () => asShared(cache, { sync: undefined })
+const shared = () => asShared(cache)
 
 describeConventions(({ run, isLegacy }) => {
   const load = <R extends Record<string, Class>>(source: string, names = {}) =>
@@ -33,10 +33,10 @@ describeConventions(({ run, isLegacy }) => {
   const inherited = (names = {}) =>
     load<Record<'Repo' | 'Users' | 'Orders', Class>>(
       `class Repo {
-         @withCache(cache) async find(id) { calls.push(id); return this.constructor.name + id }
+         @withCache(cache, { keyThis: null }) async find(id) { calls.push(id); return this.constructor.name + id }
          @withCache(cache, { namespace: 'named' }) async named(id) { return this.constructor.name + id }
-         @withCache(cache) static async count() { return this.name }
-         @withCache(cache) get all() { return Promise.resolve(this.constructor.name) }
+         @withCache(cache, { keyThis: null }) static async count() { return this.name }
+         @withCache(cache, { keyThis: null }) get all() { return Promise.resolve(this.constructor.name) }
        }
        class Users extends Repo {}
        class Orders extends Repo {}
@@ -65,13 +65,13 @@ describeConventions(({ run, isLegacy }) => {
     }
     expect(calls).toHaveLength(3)
     expect(await new Orders().find!('8')).toBe('Orders8')
-    expect(keys()).toContain('Orders.find:8')
+    expect(keys()).toContain('Repo.find:8')
   })
 
   it('caches results separately for same-named and anonymous classes', async () => {
     const { Repo } = inherited()
     const unrelated = load<{ User: Class }>(
-      'class User { @withCache(cache) async find(id) { calls.push(id); return 1 } } return { User }',
+      'class User { @withCache(cache, { keyThis: null }) async find(id) { calls.push(id); return 1 } } return { User }',
     )
     const named = [1, 2].map(() => ({ User: class User extends Repo {} }).User)
     const anonymous = [1, 2].map(() => class extends Repo {})
@@ -82,18 +82,20 @@ describeConventions(({ run, isLegacy }) => {
     }
   })
 
-  it('rejects same-named and anonymous classes in a shared cache', async () => {
-    const { Repo } = inherited({ cache: shared() })
+  it('rejects same-named subclasses in a shared cache', async () => {
+    const { Repo } = load<{ Repo: Class }>(
+      `class Repo { @withCache(cache, { namespace: 'n', keyThis: null }) async find(id) { return id } } return { Repo }`,
+      { cache: shared() },
+    )
     const [one, two] = [1, 2].map(() => new ({ User: class User extends Repo {} }).User())
-    expect(await one!.find!(7)).toBe('User7')
-    await expect(two!.find!(7)).rejects.toThrow(/another function or class named 'User'.*pass `namespace`/)
-    await expect(new (class extends Repo {})().find!(7)).rejects.toThrow(CacheConfigError)
+    expect(await one!.find!(7)).toBe(7)
+    await expect(two!.find!(7)).rejects.toThrow(/two classes named 'User'/)
   })
 
   it("caches an override's result, but not the result of its super call", async () => {
     const { Admins, Users } = load<Record<'Admins' | 'Users', Class>>(
-      `class Users { @withCache(cache) async find(id) { return 'user ' + id } }
-       class Admins extends Users { @withCache(cache) async find(id) { return 'admin ' + await super.find(id) } }
+      `class Users { @withCache(cache, { keyThis: null }) async find(id) { return 'user ' + id } }
+       class Admins extends Users { @withCache(cache, { keyThis: null }) async find(id) { return 'admin ' + await super.find(id) } }
        class Owners extends Admins {}
        return { Users, Admins, Owners }`,
     )
@@ -101,12 +103,12 @@ describeConventions(({ run, isLegacy }) => {
       expect(await new Admins().find!('7')).toBe('admin user 7')
       expect(await new Users().find!('7')).toBe('user 7')
     }
-    expect(keys()).toEqual(['Admins.find:7', 'Users.find:7'])
+    expect(keys()).toHaveLength(2)
   })
 
   it('caches a super call only for instances whose override uses a different cache', async () => {
     const { Admins } = load<{ Admins: Class }>(
-      `class Users { @withCache(cache) async find(id) { return 'user ' + id } }
+      `class Users { @withCache(cache, { keyThis: null }) async find(id) { return 'user ' + id } }
        class Admins extends Users {
          constructor(own) { super(); this.own = own }
          @withCache((self) => self.own) async find(id) { return 'admin ' + await super.find(id) }
@@ -123,31 +125,32 @@ describeConventions(({ run, isLegacy }) => {
     const classes = load<Record<string, Class>>(
       `let A, B, C
        {
-         class Same { static name() {} @withCache(cache) async find(id) { return 'a' + id } }
+         class Same { static name() {} @withCache(cache, { keyThis: null }) async find(id) { return 'a' + id } }
          A = Same
        }
        {
-         class Same extends A { @withCache(cache) async find(id) { return 'b' + await super.find(id) } }
+         class Same extends A { @withCache(cache, { keyThis: null }) async find(id) { return 'b' + await super.find(id) } }
          B = Same
        }
        {
-         class Same extends B { @withCache(cache) async find(id) { return 'c' + await super.find(id) } }
+         class Same extends B { @withCache(cache, { keyThis: null }) async find(id) { return 'c' + await super.find(id) } }
          C = Same
        }
        return { C, B, A }`,
     )
     for (let time = 0; time < 2; time++) {
-      const found = Object.values(classes).map((Same) => new Same().find!('7'))
-      expect(await Promise.all(found)).toEqual(['cba7', 'ba7', 'a7'])
+      const found = []
+      for (const Same of Object.values(classes)) found.push(await new Same().find!('7'))
+      expect(found).toEqual(['cba7', 'ba7', 'a7'])
     }
     expect(keys()).toHaveLength(3)
   })
 
-  it('shares results among instances unless keyThis distinguishes them', async () => {
+  it("shares results among instances that keyThis doesn't distinguish", async () => {
     const { Shop } = load<{ Shop: Class }>(
       `class Shop {
          constructor(tenant) { this.tenant = tenant }
-         @withCache(cache) async shared(id) { return this.tenant + id }
+         @withCache(cache, { keyThis: null }) async shared(id) { return this.tenant + id }
          @withCache(cache, { keyThis: (self) => self.tenant }) async own(id) { return this.tenant + id }
        }
        return { Shop }`,
@@ -164,7 +167,7 @@ describeConventions(({ run, isLegacy }) => {
     const { Service } = load<{ Service: Class }>(
       `class Service {
          constructor(cache) { this.cache = cache }
-         @withCache((self) => self.cache) async find(id) { calls.push(id); return id }
+         @withCache((self) => self.cache, { keyThis: null }) async find(id) { calls.push(id); return id }
        }
        return { Service }`,
     )
@@ -177,7 +180,7 @@ describeConventions(({ run, isLegacy }) => {
 
   it('uses the same key when a method is detached from its instance or rebound', async () => {
     const { Repo } = load<{ Repo: Class }>(
-      `class Repo { @withCache(cache) async find(id) { return id } } return { Repo }`,
+      `class Repo { @withCache(cache, { keyThis: null }) async find(id) { return id } } return { Repo }`,
     )
     const { find } = new Repo()
     expect([await find!('7'), await find!.call({}, '7')]).toEqual(['7', '7'])
@@ -190,7 +193,7 @@ describeConventions(({ run, isLegacy }) => {
 
   it('works on an instance that was made without its constructor', async () => {
     const { User } = load<{ User: Class }>(
-      `class User { @withCache(cache, { namespace: 'user' }) async posts(id) { return id } } return { User }`,
+      `class User { @withCache(cache, { namespace: 'user', keyThis: null }) async posts(id) { return id } } return { User }`,
     )
     expect(await Object.create(User.prototype).posts('7')).toBe('7')
     await new User().posts!('7')
@@ -201,7 +204,7 @@ describeConventions(({ run, isLegacy }) => {
     const { Repo } = load<{ Repo: Class }>(
       `class Repo {
          constructor() { this.find = this.find.bind(this) }
-         @withCache(cache) async find(id) { return id }
+         @withCache(cache, { keyThis: null }) async find(id) { return id }
        }
        return { Repo }`,
     )
@@ -216,7 +219,7 @@ describeConventions(({ run, isLegacy }) => {
          constructor(tenant) { this.tenant = tenant }
          @withCache(cache, { keyThis: (self) => self.tenant }) async find(id) { calls.push(this.tenant); return id }
          @withCache(cache, { keyThis: (self) => self.tenant }) get all() { calls.push(this.tenant); return Promise.resolve(1) }
-         @withCache(cache) static async total() { return calls.length }
+         @withCache(cache, { keyThis: null }) static async total() { return calls.length }
          async plain() {}
        }
        return { Shop }`,
@@ -244,8 +247,8 @@ describeConventions(({ run, isLegacy }) => {
     const { Users, Admins } = load<Record<'Users' | 'Admins', Class>>(
       `${log}
        class Users {
-         @log @withCache(cache) async above(id) { return id }
-         @withCache(cache) @log async below(id) { return id }
+         @log @withCache(cache, { keyThis: null }) async above(id) { return id }
+         @withCache(cache, { keyThis: null }) @log async below(id) { return id }
        }
        class Admins extends Users {}
        return { Users, Admins }`,
@@ -257,16 +260,18 @@ describeConventions(({ run, isLegacy }) => {
       for (let time = 0; time < 3; time++) await instance.below!('1')
       expect(calls).toHaveLength(4)
     }
-    expect(keys()).toEqual(['Admins.above:1', 'Admins.below:1', 'Users.above:1', 'Users.below:1'])
+    expect(keys()).toHaveLength(4)
   })
 
   it('rejects fields, setters, and private methods that have no namespace', () => {
     const attempt = (member: string) => () => load(`class Users { ${member} }; return {}`)
-    expect(attempt('@withCache(cache) set all(value) {}')).toThrow(/public methods and getters, and 'all' is neither/)
-    expect(attempt('@withCache(cache) all = 1')).toThrow(CacheConfigError)
+    expect(attempt('@withCache(cache, { keyThis: null }) set all(value) {}')).toThrow(
+      /public methods and getters, and 'all' is neither/,
+    )
+    expect(attempt('@withCache(cache, { keyThis: null }) all = 1')).toThrow(CacheConfigError)
     if (!isLegacy) {
-      expect(attempt('@withCache(cache) accessor all = 1')).toThrow(CacheConfigError)
-      expect(attempt('@withCache(cache) async #all() {}')).toThrow(CacheConfigError)
+      expect(attempt('@withCache(cache, { keyThis: null }) accessor all = 1')).toThrow(CacheConfigError)
+      expect(attempt('@withCache(cache, { keyThis: null }) async #all() {}')).toThrow(CacheConfigError)
     }
   })
 
@@ -306,7 +311,7 @@ describeConventions(({ run, isLegacy }) => {
   it('caches methods separately when their names are symbols with the same description', async () => {
     const { Users, one, two } = load<{ Users: Class; one: never; two: never }>(
       `const one = Symbol('s'), two = Symbol('s')
-       class Users { @withCache(cache) async [one]() { return 1 }  @withCache(cache) async [two]() { return 2 } }
+       class Users { @withCache(cache, { keyThis: null }) async [one]() { return 1 }  @withCache(cache, { keyThis: null }) async [two]() { return 2 } }
        return { Users, one, two }`,
     )
     const users = new Users() as Record<symbol, Method>
@@ -316,7 +321,7 @@ describeConventions(({ run, isLegacy }) => {
   it("uses the outer decorator's TTL when withCache is applied twice with the same cache", async () => {
     const { Users } = load<{ Users: Class }>(
       `class Users {
-         @withCache(cache, { ttl: '1h' }) @withCache(cache, { ttl: '1m' }) async find(id) { calls.push(id); return id }
+         @withCache(cache, { ttl: '1h', keyThis: null }) @withCache(cache, { ttl: '1m', keyThis: null }) async find(id) { calls.push(id); return id }
        }
        return { Users }`,
     )
@@ -326,9 +331,9 @@ describeConventions(({ run, isLegacy }) => {
 
   it('falls back to the inner cache when withCache is stacked with two caches, even on overrides', async () => {
     const { Admins } = load<{ Admins: Class }>(
-      `class Users { @withCache(cache) @withCache(far) async find(id) { calls.push(id); return 'user ' + id } }
+      `class Users { @withCache(cache, { keyThis: null }) @withCache(far, { keyThis: null }) async find(id) { calls.push(id); return 'user ' + id } }
        class Admins extends Users {
-         @withCache(cache) @withCache(far) async find(id) { return 'admin ' + await super.find(id) }
+         @withCache(cache, { keyThis: null }) @withCache(far, { keyThis: null }) async find(id) { return 'admin ' + await super.find(id) }
        }
        return { Admins }`,
       { far: new TTLCache() },
@@ -342,7 +347,7 @@ describeConventions(({ run, isLegacy }) => {
 
   it('applies cachePut and cacheEvict to cached methods declared in a base class or subclass', async () => {
     const { Users, Orders } = load<Record<'Users' | 'Orders', Class>>(
-      `const options = { namespace: 'row', key: (id) => id }
+      `const options = { namespace: 'row', keyThis: null, key: (id) => id }
        class Repo {
          @withCache(cache, options) async find(id) { calls.push(id); return this.constructor.name + calls.length }
          @cacheEvict(cache, options) async remove(id) {}
@@ -384,7 +389,7 @@ describeConventions(({ run, isLegacy }) => {
     },
   )
 
-  it("updates only its own class's result if an instance writes what a static method reads", async () => {
+  it("updates its own class's result, and removes the others, if an instance writes what a static method reads", async () => {
     const { Model, User } = load<Record<'Model' | 'User', Class>>(
       `class Model {
          @withCache(cache, { namespace: 'row' }) static async find(id) { return 'loaded ' + calls.push(id) }
@@ -396,7 +401,7 @@ describeConventions(({ run, isLegacy }) => {
     const findBoth = async () => [await staticOf(Model).find!('7'), await staticOf(User).find!('7')]
     await findBoth()
     await new User().save!('7')
-    expect(await findBoth()).toEqual(['loaded 1', 'saved'])
+    expect(await findBoth()).toEqual(['loaded 3', 'saved'])
   })
 
   it("cacheEvict with all: true also deletes subclasses' results in the namespace", async () => {
@@ -451,7 +456,7 @@ it('caches results separately for each subclass when a wrapped function is used 
     })
     declare find: (id: string) => Promise<string>
   }
-  Repo.prototype.find = withCache(cache)(async function find(this: Repo, id: string) {
+  Repo.prototype.find = withCache(cache, { keyThis: null })(async function find(this: Repo, id: string) {
     return this.constructor.name + id
   })
   class Users extends Repo {}
@@ -459,7 +464,7 @@ it('caches results separately for each subclass when a wrapped function is used 
   for (const Class of [Repo, Users, Orders, Users]) {
     expect([await new Class().find('7'), await Class.count()]).toEqual([`${Class.name}7`, Class.name])
   }
-  expect(keys()).toContain('find:#Users:7')
+  expect(keys()).toHaveLength(6)
 })
 
 describe('a cached method and its override that are both wrapped by another standard decorator', () => {
@@ -468,8 +473,8 @@ describe('a cached method and its override that are both wrapped by another stan
       .find(({ isLegacy }) => !isLegacy)!
       .run<Record<'Users' | 'Admins', Class>>(
         `function log(method) { return function (...args) { return method.apply(this, args) } }
-         class Users { @log @withCache(cache) async find(id) { return 'user ' + id } }
-         class Admins extends Users { @log @withCache(cache) async find(id) { return 'admin ' + await super.find(id) } }
+         class Users { @log @withCache(cache, { keyThis: null }) async find(id) { return 'user ' + id } }
+         class Admins extends Users { @log @withCache(cache, { keyThis: null }) async find(id) { return 'admin ' + await super.find(id) } }
          return { Users, Admins }`,
         { ...decorators, cache },
       )
@@ -483,9 +488,6 @@ describe('a cached method and its override that are both wrapped by another stan
   })
 
   it('are rejected in a shared cache', async () => {
-    const { Admins } = load(shared())
-    await expect(new Admins().find!()).rejects.toThrow(
-      /other decorators hide which class declares find\(\).*put them below/,
-    )
+    expect(() => load(shared())).toThrow(/needs a `namespace`/)
   })
 })

@@ -8,7 +8,7 @@ import { cacheEvict, cachePut, withCache } from '../index.js'
 const decorators: Record<string, unknown> = {
   withCache: withCache(new TTLCache()),
   cachePut: cachePut(new TTLCache(), { namespace: 'n', key: () => 1 }),
-  cacheEvict: cacheEvict(new TTLCache(), { all: true }),
+  cacheEvict: cacheEvict(new TTLCache(), { namespace: 'all', all: true }),
 }
 
 describe.each(Object.entries(decorators))('with %s, Reflect metadata entries', (_name, decorator) => {

@@ -28,7 +28,7 @@ it('the types accept an empty array, a choice of forms, and options in a variabl
   await memoize(cache, echo, { namespace: 'either', tags: cache.size > 0 ? ['users'] : (id) => [id.toFixed()] })(1)
   await memoize(cache, echo, { namespace: 'empty', tags: [] })(1)
   await cache.deleteByTag('users')
-  expect([...cache.sync.keys()]).toEqual(['empty:(1)'])
+  expect([...cache.sync.keys()]).toEqual(['empty:1'])
 })
 
 it('invalid tags throw before any call', () => {
@@ -53,7 +53,7 @@ it('a wrapper can still call the `tags` of the options that it receives', () => 
         return [...(options?.tags?.apply(this, args) ?? []), 'all']
       },
     })
-  expect(tagged(new TTLCache(), echo).keyOf(1)).toBe('echo:(1)')
+  expect(tagged(new TTLCache(), echo).keyOf(1)).toBe('echo:1')
 })
 
 describe('`resultTags`', () => {
@@ -124,13 +124,12 @@ describe('`resultTags`', () => {
     expect([...cache.sync.keys()]).toEqual(['page of nobody'])
   })
 
-  it('reloads an entry that was stored without it, and still shares its own with an earlier build', async () => {
+  it('reloads an entry that was stored without it', async () => {
     const cache = new TTLCache()
     const key = () => 'same'
     const earlier = memoize(cache, async () => ({ id: 1 }), { namespace: 'find', key })
     await earlier()
-    expect(await memoize(cache, async () => ({ id: 2 }), { ...unguarded, key })()).toEqual({ id: 2 })
-    expect(await earlier()).toEqual({ id: 2 })
+    expect(await memoize(cache, async () => ({ id: 2 }), { ...unguarded, keyThis: null, key })()).toEqual({ id: 2 })
   })
 
   it.each(['references', 'providesTags'])("is suggested for another library's `%s` option", (name) => {

@@ -1,5 +1,5 @@
 /** A cache callback such as `() => cache.namespace(tenant)` returns a new handle to the same entries on every call. */
-import { type Cache, inspect, TTLCache } from '@mtaio/core'
+import { type Cache, TTLCache } from '@mtaio/core'
 import { ManualClock } from '@mtaio/core/testing'
 import { beforeEach, describe, expect, it } from 'vitest'
 import { cachedMethod, cachePut, withCache } from '../index.js'
@@ -20,7 +20,7 @@ const pick = () => cache.namespace(tenant)
 const echo = async (id: string) => id
 const key = (id: string) => id
 const readerWith = (tag: string, source: () => Cache = pick) =>
-  withCache(source, { namespace, ttl: '1h', tags: () => [tag] })(echo)
+  withCache(source, { namespace, keyThis: null, ttl: '1h', tags: () => [tag] })(echo)
 const save = (id: string) => cachePut(pick, { namespace, key })(echo)(id)
 const entryOf = (id: string) => pick().getEntry(`${namespace}:${id}`)
 
@@ -44,15 +44,7 @@ describe('cachePut', () => {
     tenant = 'globex'
     await one('1')
     await save('7')
-    expect(await entryOf('7')).toMatchObject({ tags: ['one', 'two'], ttl: 3600 })
-  })
-
-  it("applies the tags of a reader without `namespace`, whose prefix is the function's name", async () => {
-    await withCache(pick, { tags: () => ['users'] })(echo)('1')
-    tenant = 'globex'
-    namespace = 'echo'
-    await save('7')
-    expect(await entryOf('7')).toMatchObject({ tags: ['users'] })
+    expect(await entryOf('7')).toMatchObject({ tags: ['two', 'one'], ttl: 3600 })
   })
 
   it('applies the tags if the current tenant changes while the writer runs', async () => {
@@ -64,18 +56,12 @@ describe('cachePut', () => {
     expect(await cache.namespace('acme').getEntry(find.keyOf('7'))).toMatchObject({ tags: ['users'] })
   })
 
-  it("applies the tags if the writer has the namespace's `sync` API", async () => {
-    await withCache(pick(), { namespace, tags: () => ['users'] })(echo)('1')
-    await cachePut(pick().sync as unknown as Cache, { namespace, key })(echo)('7')
-    expect(await entryOf('7')).toMatchObject({ tags: ['users'] })
-  })
-
   it('ignores readers whose callback picks another cache or throws', async () => {
     const others = [() => cache.namespace('globex'), () => cache, () => new TTLCache(), () => JSON.parse('')]
     const readers = others.map((source) => readerWith('other', source))
     await Promise.allSettled(readers.map((reader) => reader('1')))
     await save('7')
-    expect(await entryOf('7')).toMatchObject({ tags: [], ttl: 300 })
+    expect(await entryOf('7')).toBeUndefined()
   })
 })
 
@@ -106,44 +92,11 @@ describe('methods that get their tenant from the instance', () => {
     expect(await entryOf('7')).toMatchObject({ tags: ['users'], ttl: 3600 })
   })
 
-  it("add the tags of another class's reader that may apply, but never take its longer TTL", async () => {
+  it("remove the result if another class's reader hasn't used the tenant's cache yet", async () => {
     await new (serviceWith(reading))('globex').find('1')
-    const writer = new (serviceWith())('acme')
-    await pick().set(`${namespace}:8`, 'old', { ttl: '1m', tags: ['old'] })
-    await writer.save('7')
-    await writer.save('8')
-    expect(await entryOf('7')).toMatchObject({ tags: ['users'], ttl: 300 })
-    expect(await entryOf('8')).toMatchObject({ value: '8', tags: ['users', 'old'], ttl: 60 })
-  })
-
-  it("don't take the stale window or sliding expiration of another class's reader", async () => {
-    const clock = new ManualClock()
-    cache = new TTLCache({ clock })
-    await new (serviceWith({ ...reading, staleIfError: '30d', sliding: '10m' }))('globex').find('1')
+    await pick().set(`${namespace}:7`, 'old')
     await new (serviceWith())('acme').save('7')
-    expect(await entryOf('7')).toMatchObject({ ttl: 300 })
-    clock.advance(300_000)
-    expect(inspect(pick(), `${namespace}:7`).state).toBe('absent')
-  })
-
-  it.each(['ttl', 'sliding'])(
-    "store a result, but don't let it outlive the %s of a reader that may apply",
-    async (name) => {
-      await new (serviceWith({ ...reading, [name]: '10s' }))('globex').find('1')
-      await new (serviceWith())('acme').save('7')
-      expect(await entryOf('7')).toMatchObject({ value: '7', tags: ['users'], ttl: 10 })
-    },
-  )
-
-  it("keep the stale window of another class's reader whose shorter TTL they take", async () => {
-    const clock = new ManualClock()
-    cache = new TTLCache({ clock })
-    await new (serviceWith({ ...reading, ttl: '10s', staleIfError: '1h' }))('globex').find('1')
-    await new (serviceWith())('acme').save('7')
-    clock.advance(11_000)
-    const fail = () => Promise.reject(new Error('the database is down'))
     expect(await entryOf('7')).toBeUndefined()
-    expect(await pick().getOrSet(`${namespace}:7`, fail, { staleIfError: '1h' })).toBe('7')
   })
 
   it("take the TTL of another class's reader that has used the same tenant", async () => {

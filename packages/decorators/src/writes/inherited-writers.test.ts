@@ -1,4 +1,4 @@
-/** `cachePut` and `cacheEvict` in class hierarchies, where a writer's key prefix can differ from its reader's. */
+/** `cachePut` and `cacheEvict` in class hierarchies. */
 import { TTLCache } from '@mtaio/core'
 import { beforeEach, describe, expect, it, vi } from 'vitest'
 import { asShared } from '#kit/clients/as-shared.js'
@@ -14,7 +14,7 @@ interface Program {
   readonly bystander?: Methods
 }
 
-const find = (options = "namespace: 'user'", modifier = '') =>
+const find = (options = "namespace: 'user', keyThis: null", modifier = '') =>
   `@withCache(cache, { ${options} }) ${modifier} async find(id) { return load() }`
 const writers = (options = "namespace: 'user'", modifier = '') => `
   @cachePut(cache, { ${options}, key: (id) => id }) ${modifier} async save(id) { return load() }
@@ -48,16 +48,16 @@ const PROGRAMS: Record<string, string> = {
   "a subclass's overriding reader": `
     class Base { ${find()} ${writers()} }
     class Leaf extends Base { ${find()} }
-    return { reader: new Leaf(), writer: new Leaf(), bystander: new Base() }`,
+    return { reader: new Leaf(), writer: new Leaf() }`,
   "a subclass's own reader": `
     class Base { ${writers()} }
     class Leaf extends Base { ${find()} }
     class Sibling extends Base { ${find()} }
-    return { reader: new Leaf(), writer: new Leaf(), bystander: new Sibling() }`,
+    return { reader: new Leaf(), writer: new Leaf() }`,
   'an inherited static reader, from an inherited writer': `
     class Model { ${find(undefined, 'static')} ${writers()} }
     class User extends Model {}
-    return { reader: User, writer: new User(), bystander: Model }`,
+    return { reader: User, writer: new User() }`,
   "a subclass's static reader, from an inherited writer": `
     class Model { ${writers()} }
     class User extends Model { ${find(undefined, 'static')} }
@@ -73,7 +73,7 @@ const PROGRAMS: Record<string, string> = {
   'an inherited reader with the default namespace': `
     class Users { ${find('')} ${writers("namespace: 'Users.find'")} }
     class Admins extends Users {}
-    return { reader: new Admins(), writer: new Admins(), bystander: new Users() }`,
+    return { reader: new Admins(), writer: new Admins() }`,
 }
 
 /** An ID that's used as is, one that looks like a subclass's name, and one that's long enough to be hashed. */
@@ -117,7 +117,7 @@ describeConventions(({ run }) => {
   })
 
   it("still writes if the class's static reader can't use a shared cache, because the class has no name", async () => {
-    const shared = asShared(cache, { sync: undefined })
+    const shared = asShared(cache)
     const { writer } = start(
       `class Model { ${find(undefined, 'static')} }
        class User extends Model { ${writers()} }

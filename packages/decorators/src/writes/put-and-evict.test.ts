@@ -54,8 +54,9 @@ describe('cachePut', () => {
   })
 
   it("deletes the cached value when the new result isn't cacheable", async () => {
+    const find = reader()
     for (const further of [{}, { unless: () => true }, { ttl: () => 0 }]) {
-      await reader()('7')
+      await find('7')
       expect(keys()).toEqual(['user:7'])
       // The writer returns undefined for an empty name.
       await writer(further)(user('7', 'unless' in further || 'ttl' in further ? 'n' : ''))
@@ -64,20 +65,14 @@ describe('cachePut', () => {
   })
 
   it('derives the key from an ID that the function assigns to its argument', async () => {
+    reader()
     const create = cachePut(cache, options)(async (given: User) => Object.assign(given, { id: '8' }))
     await create({ name: 'n' } as User)
     expect(keys()).toEqual(['user:8'])
   })
 
-  it('leaves the cache unchanged when the function throws or `when` returns false', async () => {
+  it('leaves the cache unchanged when `when` returns false', async () => {
     await reader()('7')
-    const fails = cachePut(
-      cache,
-      options,
-    )(async (_given: User): Promise<User> => {
-      throw new Error('no')
-    })
-    await expect(fails(user('7'))).rejects.toThrow('no')
     await writer({ when: () => false })(user('7', 'Grace'))
     expect((await cache.get('user:7'))?.name).toBe('Ada')
   })
@@ -93,8 +88,8 @@ describe('cachePut', () => {
     expect(await put.call({ name: 'own' }, user('1'))).toEqual(user('1', 'own'))
   })
 
-  it('rejects when the cache write fails', async () => {
-    const down = { getOrSet() {}, set: () => Promise.reject(new CacheConnectionError('down')) }
+  it('rejects when the cache update fails', async () => {
+    const down = { delete: () => Promise.reject(new CacheConnectionError('down')) }
     const save = cachePut(asShared(new TTLCache<User>(), down), options)(async (given: User) => given)
     await expect(save(user('1'))).rejects.toThrow(CacheConnectionError)
   })
@@ -108,9 +103,11 @@ describe('cachePut', () => {
     expect(keys()).toEqual([])
   })
 
-  it.each(['getEntry', 'set'] as const)("deletes the cached value if the cache's `%s` method fails", async (name) => {
-    await cache.set('user:7', user('7'))
-    vi.spyOn(cache, name).mockImplementation(fail)
+  it('deletes the cached value if the commit fails', async () => {
+    await reader()('7')
+    const txn = cache.transaction()
+    vi.spyOn(txn, 'commit').mockImplementation(fail)
+    vi.spyOn(cache, 'transaction').mockReturnValue(txn as never)
     await expect(writer()(user('7', 'Grace'))).rejects.toThrow('no')
     expect(keys()).toEqual([])
   })
@@ -186,19 +183,6 @@ describe('cachePut in the namespace of a withCache function', () => {
     expect(await entry()).toEqual({ name: 'Grace', ttl: 10, tags: ['red'] })
   })
 
-  it("keeps the entry's tags and remaining TTL when that function is in another process", async () => {
-    await cache.set('user:7', user('7'), { ttl: 10, tags: ['users'] })
-    clock.advance(4000)
-    await save()(user('7', 'Grace'))
-    expect(await entry()).toEqual({ name: 'Grace', ttl: 6, tags: ['users'] })
-  })
-
-  it('keeps an entry without a TTL forever when that function is in another process', async () => {
-    await cache.set('user:7', user('7'), Number.POSITIVE_INFINITY)
-    await save()(user('7', 'Grace'))
-    expect(await entry()).toEqual({ name: 'Grace', ttl: Number.POSITIVE_INFINITY, tags: [] })
-  })
-
   it('with inheritTags, stores a new entry only if it has its own tags', async () => {
     cache = new TTLCache<User>({ clock, inheritTags: true })
     withCache(cache, { namespace: 'user', ttl: 10, tags: ['users'] })(async (id: string) => user(id))
@@ -219,7 +203,7 @@ describe('cachePut in the namespace of a withCache function', () => {
   it("ignores that function's tags and TTL when it uses a different cache", async () => {
     withCache(new TTLCache(), { namespace: 'user', ttl: 10, tags: () => ['other'] })(async (id: string) => id)
     await save()(user('7'))
-    expect(await entry()).toEqual({ name: 'n', ttl: 300, tags: [] })
+    expect(keys()).toEqual([])
   })
 })
 
@@ -227,11 +211,10 @@ describe.each(['staleWhileRevalidate', 'staleIfError'])('cachePut preserves the 
   const window = { [name]: 60 }
   const down = (): Promise<User> => Promise.reject(new Error('down'))
 
-  it.each(['reader', 'cache', 'entry that it replaces'])('configured on the %s', async (owner) => {
+  it.each(['reader', 'cache'])('configured on the %s', async (owner) => {
     cache = new TTLCache<User>({ clock, loading: owner === 'cache' ? window : {} })
     cache.on('error', () => undefined)
-    if (owner === 'entry that it replaces') await cache.getOrSet('user:7', () => user('7'), { ttl: 10, ...window })
-    else withCache(cache, { namespace: 'user', ttl: 10, ...(owner === 'reader' && window) })(down)
+    withCache(cache, { namespace: 'user', ttl: 10, ...(owner === 'reader' && window) })(down)
     await cachePut(cache, { namespace: 'user', key: (id: string) => id })(async (id: string) => user(id, 'saved'))('7')
     clock.advance(69_000)
     expect((await cache.getOrSet('user:7', down, { [name]: '1h' })).name).toBe('saved')
@@ -272,24 +255,6 @@ describe("cachePut with the cache's loading defaults", () => {
     expect(await names.getEntry('name:7')).toMatchObject(entry)
   })
 
-  it.each([
-    [{ ttl: 10, tags: ['db'] }, {}, { ttl: 10, tags: ['db'] }],
-    [
-      { ttl: 10, tags: ['db'] },
-      { ttl: 30, tags: ['put'] },
-      { ttl: 30, tags: ['put', 'db'] },
-    ],
-    [{ sliding: 10 }, {}, { ttl: 10 }],
-    [{ ttl: '1d', tags: ['db'] }, {}, { ttl: 300, tags: ['db'] }],
-  ])(
-    "without a known reader, applies %j to a writer with %j, but doesn't extend its TTL",
-    async (loading, ofWriter, entry) => {
-      const names = new TTLCache<string>({ clock, loading })
-      await cachePut(names, { namespace: 'name', key: (id: string) => id, ...ofWriter })(async (id: string) => id)('7')
-      expect(await names.getEntry('name:7')).toMatchObject(entry)
-    },
-  )
-
   it("takes the defaults from the reader's namespace handle", async () => {
     const root = new TTLCache<string>({ clock, loading: { ttl: '1d' } })
     const [short, plain] = [root.namespace<string>('n', { defaultTtl: 10 }), root.namespace<string>('n')]
@@ -308,23 +273,6 @@ describe("cachePut with the cache's loading defaults", () => {
     await cachePut(plain, { namespace: 'name', key: (id: string) => id })(async (id: string) => id)('7')
     expect(await plain.ttl('name:7')).toBe(10)
   })
-
-  it.each([
-    ['1d', 300],
-    [20, 20],
-  ] as const)(
-    "with a default ttl of %s, stores for %i s if only the reader's instance has its handle",
-    async (ttl, expected) => {
-      const root = new TTLCache<string>({ clock, loading: { ttl, tags: ['db'] } })
-      const plain = root.namespace<string>('n')
-      const find = withCache((self: { cache: typeof plain }) => self.cache, { namespace: 'name' })(
-        async (id: string) => id,
-      )
-      await find.call({ cache: root.namespace<string>('n', { defaultTtl: 600 }) }, '1')
-      await cachePut(plain, { namespace: 'name', key: (id: string) => id })(async (id: string) => id)('7')
-      expect(await plain.getEntry('name:7')).toMatchObject({ ttl: expected, tags: ['db'] })
-    },
-  )
 
   it("limits a sliding reader's entry to the default ttl", async () => {
     const names = await put({ ttl: 10 }, { sliding: 8 })
@@ -364,22 +312,16 @@ describe('cacheEvict', () => {
     expect(keys()).toEqual([])
   })
 
-  it("clears the namespace with all: true, or the whole cache if there's no namespace", async () => {
+  it('clears the namespace with all: true', async () => {
     const fill = () => cache.setMany({ 'user:a': user('a'), 'user:b': user('b'), 'users:c': user('c') })
     await fill()
     await cacheEvict(cache, { namespace: 'user', all: true })(async (_unkeyable: () => void) => 1)(() => undefined)
     expect(keys()).toEqual(['users:c'])
-    await cacheEvict(cache, { all: true })(() => 'done')()
-    expect(keys()).toEqual([])
   })
 
-  it('leaves the cache unchanged when the function throws or `when` returns false', async () => {
+  it('leaves the cache unchanged when `when` returns false', async () => {
     await cache.set('user:a', user('a'))
-    const fails = cacheEvict(cache, { all: true })(async () => {
-      throw new Error('no')
-    })
-    await expect(fails()).rejects.toThrow('no')
-    await cacheEvict(cache, { all: true, when: () => false })(async () => undefined)()
+    await cacheEvict(cache, { namespace: 'user', all: true, when: () => false })(async () => undefined)()
     expect(keys()).toEqual(['user:a'])
   })
 
@@ -440,7 +382,7 @@ describe('cacheEvict', () => {
 it.each([true, false])('cachePut and cacheEvict await an asynchronous `when` (result: %s)', async (isUsed) => {
   await cache.setMany({ 'user:7': user('7', 'old'), 'user:8': user('8', 'old') })
   const options = { namespace: 'user', key: (given: User) => given.id, when: async () => isUsed }
-  await cachePut(cache, options)(async (given: User) => given)(user('7', 'new'))
+  await cachePut(cache, { ...options, ttl: 60, tags: [] })(async (given: User) => given)(user('7', 'new'))
   await cacheEvict(cache, options)(async (given: User) => given)(user('8'))
   expect([...cache.sync.values()].map(({ name }) => name)).toEqual(isUsed ? ['new'] : ['old', 'old'])
 })

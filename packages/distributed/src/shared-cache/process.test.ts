@@ -4,7 +4,6 @@ import { withCache } from '@mtaio/decorators'
 import type { SharedCache } from '@mtaio/distributed'
 import { CacheConnectionError } from '@mtaio/exceptions'
 import { beforeEach, expect, it, vi } from 'vitest'
-import { onOneServer } from '#kit/simulated/one-server.js'
 import { EMPTY_STORE } from './empty-store.js'
 import { StoreCache } from './store-cache.js'
 
@@ -47,16 +46,3 @@ it("clearing a namespace warns if it's unused and named like the key prefix of a
   for (const name of ['used', 'unused']) await cache.namespace(name).clear()
   expect(warnings).toEqual([expect.stringContaining("namespace('unused').clear() does not remove")])
 })
-
-it("two builds of a function warn if they keep replacing each other's results, but not after one deployment", () =>
-  onOneServer({}, async ({ cache, other }) => {
-    const build = (on: SharedCache, source: (id: number) => Promise<number>) =>
-      withCache(on)(Object.defineProperty(source, 'name', { value: 'findUser' }))
-    const [web, worker] = [build(cache, async (id) => id), build(other, async (key) => key)]
-    const callBoth = (id: number) => web(id).then(() => worker(id))
-    for (const id of [1, 2, 3, 4, 4, 4]) await callBoth(id)
-    for (const id of [1, 2, 3]) await worker.refresh(id)
-    expect(warnings).toEqual([])
-    await callBoth(4)
-    expect(warnings).toEqual([expect.stringMatching(/keeps replacing the results of 'findUser'.* Pass `namespace`/)])
-  }))

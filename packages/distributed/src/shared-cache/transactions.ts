@@ -6,6 +6,7 @@ import type { StandardSchema } from '@mtaio/core'
 import {
   andThen,
   conflictError,
+  type DefaultLoading,
   parseStored,
   scopes,
   type TransactionBackend,
@@ -30,6 +31,7 @@ export interface TransactionScope<T> {
   readonly settings: CallSettings
   readonly schema: StandardSchema | undefined
   readonly defaultTtl: number
+  readonly defaults: DefaultLoading<T>
   checkOpen(): void
   /** Returns the object that defers writes inside `aroundTransaction`, or `undefined` outside of it. */
   deferred(): TransactionInvalidations<T> | undefined
@@ -48,6 +50,7 @@ export function storeBackend<T>(scope: TransactionScope<T>): TransactionBackend<
   }
   return {
     defaultTtl,
+    loading: scope.defaults.defaults,
     now: entries.date,
     checkOpen,
     async read(key) {

@@ -14,7 +14,7 @@ it("without an 'error' listener, each function with unstorable results warns onc
   async function warningsFor(namespaces: string[], result: object): Promise<unknown[]> {
     emitWarning.mockClear()
     for (const namespace of namespaces) {
-      const find = memoize(cache, async (id: string) => ({ [id]: result }), { namespace })
+      const find = memoize(cache, async (id: string) => ({ [id]: result }), { namespace, keyThis: null })
       for (const id of ['ada', 'bob']) await find(id)
     }
     return emitWarning.mock.calls.map(([text]) => text)

@@ -97,7 +97,7 @@ class Routes {
 class Users {
   constructor(@Inject(TTLCache) private readonly cache: TTLCache) {}
 
-  @withCache((self: Users) => self.cache, { namespace: 'user', ttl: '5m' })
+  @withCache((self: Users) => self.cache, { namespace: 'user', keyThis: null, ttl: '5m' })
   async find(id: string) {
     return { id, run: ran('find') }
   }

@@ -64,7 +64,7 @@ it("parents are invalidated again if only their child's deletion was queued", ()
     const [writer, reader] = [shopOn(cache, database), shopOn(other, database)]
     await reader.page()
     database.price = 2
-    const failure = rejectCommands(node, /^EVALSHA .* mtaio:price:\S*1/, 'ERR try later')
+    const failure = rejectCommands(node, /^EVALSHA .*mtaio:price:\S*1/, 'ERR try later')
     await Promise.allSettled([writer.price.invalidate(1)])
     await writer.price.invalidate(2)
     await testbed.sleep(3000)
@@ -80,7 +80,7 @@ it("parents are invalidated again right away if their child's queued deletion ar
     const [writer, reader] = [shopOn(cache, database), shopOn(other, database)]
     await reader.page()
     database.price = 2
-    const failure = rejectCommands(node, /^EVALSHA .* mtaio:price:\S*1/, 'ERR try later')
+    const failure = rejectCommands(node, /^EVALSHA .*mtaio:price:\S*1/, 'ERR try later')
     let invalidations = 0
     interceptSends(client, async ({ command, send }) => {
       const isInvalidation = command[0] === 'EVALSHA' && command.some((word) => String(word).includes('//tag:'))

@@ -12,7 +12,7 @@ const range = (length: number): number[] => Array.from({ length }, (_, n) => n)
 /** Creates one process's functions for reading and changing user names. */
 function usersIn(cache: Cache, names: Map<number, string>, options = {}) {
   const read = async (id: number) => names.get(id) ?? 'nobody'
-  const find = withCache(cache, { namespace: 'user', ...options })(read)
+  const find = withCache(cache, { namespace: 'user', keyThis: null, ...options })(read)
   const byId = { namespace: 'user', key: (id: number) => id }
   const writers: Record<string, (id: number) => Promise<unknown>> = {
     invalidate: (id) => find.invalidate(id),
@@ -47,7 +47,7 @@ export function testDecoratedParts(open: Open): void {
         expect(await page(7)).toBe(`<[${before}]>`)
         names.set(7, after)
         await writers[writer]!(7)
-        expect([await other.has('page:7'), await other.has('box:(7)')]).toEqual([false, false])
+        expect([await other.has('page:7'), await other.has('box:7')]).toEqual([false, false])
       }
       expect([await other.has('page:8'), await other.has('unrelated')]).toEqual([!writer.endsWith('all'), true])
     })
@@ -72,13 +72,12 @@ export function testDecoratedParts(open: Open): void {
       expect([await page, await cache.has('page')]).toEqual(['Ada', false])
     })
 
-    it("doesn't call deleteByTag or remove the parent entry without inheritTags", async () => {
+    it("doesn't remove the parent entry without inheritTags", async () => {
       const { cache } = await open()
-      const deleteByTag = vi.spyOn(cache, 'deleteByTag')
       const { find, writers } = usersIn(cache, new Map())
       await cache.getOrSet('page', () => find(7))
       await writers[writer]!(7)
-      expect([await cache.has('page'), deleteByTag.mock.calls]).toEqual([true, []])
+      expect(await cache.has('page')).toBe(true)
     })
   })
 

@@ -41,7 +41,7 @@ describe.runIf(requireRedis())('inheritTags with the retry queue on Redis', () =
     'each result': (cache) => range(COUNT).map((id) => evictOne(cache)(id)),
     'a namespace': (cache) => [cacheEvict(cache, { namespace: 'user', all: true })(nothing)()],
     'a tag': (cache) => [cache.deleteByTag('users')],
-    'the cache': (cache) => [cacheEvict(cache, { all: true })(nothing)()],
+    'the cache': (cache) => [cache.clear()],
   }
 
   /** The writer reaches the first server through a proxy. */

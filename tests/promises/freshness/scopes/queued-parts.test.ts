@@ -24,8 +24,8 @@ it("a parent entry on another server is invalidated even if the child's server r
     while (!replicas.routing.routeOf(keyOf(id)).owners.includes(server)) id++
     return id
   }
-  const userId = idOn(away, (id) => `user:(${id})`)
-  const part = `user:(${userId})`
+  const userId = idOn(away, (id) => `user:${id}`)
+  const part = `user:${userId}`
   const pageId = idOn(reachable, (id) => `page:${id}`)
   let name = 'old'
   const user = withCache(reader, { namespace: 'user' })(async (_id: number) => name)

@@ -8,7 +8,8 @@
  * | `mtaio:part-all:user`   | Any result with the key prefix `user`  | `cacheEvict` for all those results |
  * | `mtaio:part-any:user`   | Too many results to track individually | A change to any of those results   |
  *
- * The result itself doesn't have these tags, so they don't slow down its hits. A writer must therefore change the
+ * The result itself doesn't have these tags, so they don't slow down its hits. (The exception is a result that's stored
+ * under another key, because a differently spelled call holds its own.) A writer must therefore change the
  * result before invalidating the tags. Otherwise, a parent could be rebuilt from the stale result between the two
  * steps.
  *
@@ -33,9 +34,14 @@ export function isPartTag(tag: string): boolean {
   return tag.startsWith(PREFIX)
 }
 
+/** Returns the internal tag that every change to the `withCache` result with this key invalidates. */
+export function tagOfKey(key: string): string {
+  return KEY + shortened(key)
+}
+
 /** Returns the internal tags to add to an entry whose loader used the `withCache` result with this key. */
 export function tagsOfPart(key: string): string[] {
-  return [KEY + shortened(key), ALL + namespaceIn(key)]
+  return [tagOfKey(key), ALL + namespaceIn(key)]
 }
 
 /**
@@ -49,7 +55,7 @@ export function keyOfPart(tag: string): string | undefined {
 
 /** Returns the tags that invalidate every entry built from the `withCache` results with these keys. */
 export function tagsOfChangedParts(keys: Iterable<string>): string[] {
-  return [...keys].flatMap((key) => [KEY + shortened(key), ANY + namespaceIn(key)])
+  return [...keys].flatMap((key) => [tagOfKey(key), ANY + namespaceIn(key)])
 }
 
 /** Returns the tags that invalidate every entry built from any `withCache` result with this key prefix. */

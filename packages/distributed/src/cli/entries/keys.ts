@@ -7,7 +7,6 @@ import type { OpenStore } from '../store/open-store.js'
 import { reportGaps, withStore } from '../store/with-store.js'
 import { type Command, EXIT, numberOf, parseOptions, print, printable, warn } from '../terminal.js'
 import { formatByteSize, formatCount, formatDuration } from '../units.js'
-import { memoizedKeyHint } from './memoized-key.js'
 import { listOf, namespaceHint } from './namespace-hint.js'
 import { type Selection, select } from './selection.js'
 
@@ -72,7 +71,7 @@ function matcherOf(pattern: string, prefixes: readonly string[]): (key: string) 
 }
 
 async function list(store: OpenStore, connection: Connection, selection: Selection, listing: Listing): Promise<void> {
-  const { pattern, all, limit, format } = listing
+  const { all, limit, format } = listing
   const own = selection.names.join('/')
   const nested = new Set<string>()
   let [count, hidden, unreadable] = [0, 0, 0]
@@ -95,8 +94,7 @@ async function list(store: OpenStore, connection: Connection, selection: Selecti
   process.exitCode = EXIT.negative
   const summary =
     hidden > 0 ? `no live entry matches; --all lists ${formatCount(hidden, 'key')} in other states` : 'no entry matches'
-  const memoizedHint = await memoizedKeyHint(store, connection.names, pattern)
-  const hint = memoizedHint ?? (hasNested || hidden > 0 ? undefined : await namespaceHint(store, connection))
+  const hint = hasNested || hidden > 0 ? undefined : await namespaceHint(store, connection)
   warn(hint === undefined ? summary : `${summary}; ${hint}`)
 }
 

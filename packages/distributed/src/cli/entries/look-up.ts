@@ -7,7 +7,6 @@ import type { StoredEntry } from '../../store/cache-store.js'
 import type { EntryState } from '../../store/key-report.js'
 import type { Connection } from '../connection.js'
 import type { OpenStore } from '../store/open-store.js'
-import { memoizedKeyHint } from './memoized-key.js'
 import { namespaceHint } from './namespace-hint.js'
 import { decodeStored } from './stored-value.js'
 
@@ -52,8 +51,5 @@ export async function hintFor(
   key: string,
   state: EntryState,
 ): Promise<string | undefined> {
-  // After `mtaio del`, even a key that never had an entry counts as deleted.
-  if (state !== 'absent' && state !== 'deleted') return undefined
-  const hint = await memoizedKeyHint(store, connection.names, key)
-  return hint ?? (state === 'absent' ? namespaceHint(store, connection, key) : undefined)
+  return state === 'absent' ? namespaceHint(store, connection, key) : undefined
 }

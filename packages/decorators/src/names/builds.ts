@@ -1,13 +1,9 @@
 /**
- * Computes fingerprints for results whose key contains a minified name, because the next build may give that name to a
- * different function.
+ * Identifies classes with minified names, because the next build may give a name to a different class.
  *
- * A function's source isn't enough to identify it: what `async t=>n(t)` does depends on `n`. The fingerprint therefore
- * identifies the build, by hashing the scripts that were on the stack when the function was wrapped. If they can't be
- * read, it identifies the process.
- *
- * The fingerprint is stored with the result instead of in the key, so deleting the key invalidates the result for every
- * build.
+ * A class's source isn't enough: what `class extends t{table=n}` reads depends on `n`. Its digest therefore covers the
+ * whole build, by hashing the scripts that were on the stack when the function was wrapped. A mark for each process would
+ * be simpler, but then a build's own processes couldn't share results.
  */
 import { bareCodeOf } from '@mtaio/core/engine'
 import { sourceOf } from '../keys/function-source.js'
@@ -15,34 +11,19 @@ import { nodeModule } from '../keys/node-builtins.js'
 import { sha256 } from '../keys/sha256.js'
 
 /** The length in hex digits. 64 bits is enough to distinguish the few builds that share a cache at any time. */
-const FINGERPRINT_LENGTH = 16
+const DIGEST_LENGTH = 16
 /**
  * Enough stack frames to reach the application code, even if it calls `withCache` through its own wrapper functions.
  */
 const STACK_FRAMES = 16
 
-export interface Fingerprint {
-  readonly text: string
-  /**
-   * Whether the fingerprint is specific to this process because the build couldn't be identified. Other processes can't
-   * use its results.
-   */
-  readonly isOfProcess: boolean
-}
-
 /**
- * Whether a function or class name looks minified. One- and two-character names always do. A three-character name could
+ * Whether a class name looks minified. One- and two-character names always do. A three-character name could
  * be real, such as `get`, so it only counts if the source also has no whitespace before the body.
  */
 export function hasMinifiedName(named: object): boolean {
-  let verdict = verdicts.get(named)
-  if (verdict === undefined) {
-    const { name } = named as { name?: unknown }
-    const length = typeof name === 'string' ? name.replace(/^(bound )+/, '').length : 0
-    verdict = length === 3 ? !hasSpaceBeforeBody(sourceOf(named)) : length === 1 || length === 2
-    verdicts.set(named, verdict)
-  }
-  return verdict
+  const { length } = (named as { name: string }).name
+  return length === 3 ? !hasSpaceBeforeBody(sourceOf(named)) : length < 3
 }
 
 function hasSpaceBeforeBody(source: string): boolean {
@@ -56,28 +37,12 @@ function hasSpaceBeforeBody(source: string): boolean {
  */
 export class Build {
   /** The scripts that were on the stack when the function was wrapped, innermost first. */
-  readonly scripts = runningScripts()
+  readonly #scripts = runningScripts()
   readonly #loadedAt = Date.now()
-  /** The build digest for each function or class, or `undefined` if its source wasn't found in the scripts. */
-  readonly #digests = new WeakMap<object, string | undefined>()
 
-  /** Returns the fingerprint of a function or class with a minified name. */
-  fingerprintOf(named: object): Fingerprint {
-    const digest = this.#digestOf(named)
-    return { text: digest ?? processId(), isOfProcess: digest === undefined }
-  }
-
-  /**
-   * Returns the fingerprint for an argument's class that has a minified name. A class from another script, such as
-   * Day.js, is identified by its source alone, because it isn't minified again with each build.
-   */
-  fingerprintOfArgument(named: object): string {
-    return this.#digestOf(named) ?? digestOfSource(named)
-  }
-
-  #digestOf(named: object): string | undefined {
-    if (!this.#digests.has(named)) this.#digests.set(named, this.#read(sourceOf(named)))
-    return this.#digests.get(named)
+  /** Returns a digest of the class and its build, or `undefined` if its source isn't in the scripts. */
+  digestOf(type: object): string | undefined {
+    return this.#read(sourceOf(type))
   }
 
   #read(source: string): string | undefined {
@@ -86,7 +51,7 @@ export class Build {
     try {
       const digests: string[] = []
       let hasSource = false
-      for (const script of this.scripts) {
+      for (const script of this.#scripts) {
         const path = script.startsWith('file:') ? new URL(script) : script
         const content = files.readFileSync(path)
         const { ctimeMs } = files.statSync(path)
@@ -106,9 +71,7 @@ export class Build {
   }
 }
 
-const verdicts = new WeakMap<object, boolean>()
 const scriptDigests = new Map<string, string>()
-const sourceDigests = new WeakMap<object, string>()
 
 /** Returns the paths and file URLs of the scripts on the stack. Only V8 and Bun expose them. */
 function runningScripts(): string[] {
@@ -130,23 +93,6 @@ function runningScripts(): string[] {
   }
 }
 
-let idOfProcess: string | undefined
-
-/**
- * Returns a random ID for this process. It's generated lazily because Cloudflare Workers don't allow random numbers at
- * module scope.
- */
-function processId(): string {
-  idOfProcess ??= shortDigest(`${Math.random()} ${Math.random()} ${Date.now()}`)
-  return idOfProcess
-}
-
-function digestOfSource(named: object): string {
-  const digest = sourceDigests.get(named) ?? shortDigest(sourceOf(named))
-  sourceDigests.set(named, digest)
-  return digest
-}
-
 export function shortDigest(text: string): string {
-  return sha256(text).slice(0, FINGERPRINT_LENGTH)
+  return sha256(text).slice(0, DIGEST_LENGTH)
 }

@@ -1,0 +1,133 @@
+/**
+ * Runs the cache updates that follow a database write. All of them must be attempted, because skipping one would leave
+ * a stale result.
+ */
+import type { Cache } from '@mtaio/core'
+import {
+  IGNORES_RESULT,
+  internalsOf,
+  scopes,
+  tagOfKey,
+  tagsOfChangedParts,
+  tagsOfRemovedParts,
+} from '@mtaio/core/engine'
+
+/** The results that a write makes stale. */
+export interface Changes {
+  /** Plain keys. Each also stands for the results that a conflict has moved to exact keys. */
+  readonly keys: readonly string[]
+  readonly prefix?: string | undefined
+  readonly tags?: readonly string[] | undefined
+}
+
+/**
+ * Deletes the results, and then the entries that were built from them.
+ *
+ * @param deletions - Replaces the steps that delete the plain keys.
+ */
+export function removeChanged(
+  cache: Cache,
+  changes: Changes,
+  deletions: readonly Step[] = deletionsOf(cache, changes.keys),
+): Promise<void> {
+  const { prefix } = changes
+  const tags = tagsOfChanges(changes)
+  const removal = takeAllSteps([
+    ...deletions,
+    () => prefix !== undefined && cache.deleteByPrefix(prefix),
+    () => tags.length > 0 && cache.deleteByTag(tags),
+  ])
+  return thenUpdateParents(cache, removal, changes, 'deleteByTag')
+}
+
+/**
+ * Expires the results after a writer has thrown, because it may have committed first. Deleting them would leave
+ * `staleIfError` nothing to serve while the database is down. It never rejects, so the caller gets the writer's error.
+ */
+export async function expireChanged(cache: Cache, changes: Changes): Promise<void> {
+  const { namespace, isOriginal } = internalsOf(cache)
+  if (isOriginal) return
+  const { keys, prefix } = changes
+  const tags = tagsOfChanges(changes)
+  const expiry = takeAllSteps([
+    ...keys.map((key) => () => cache.expire(key)),
+    () => prefix !== undefined && expireByPrefix(cache, prefix),
+    () => tags.length > 0 && cache.expireByTag(tags),
+  ])
+  await thenUpdateParents(cache, expiry, changes, 'expireByTag').catch((error: unknown) => namespace.reportError(error))
+}
+
+/** The number of keys that `expireByPrefix` expires concurrently. */
+const EXPIRY_BATCH = 500
+
+async function expireByPrefix(cache: Cache, prefix: string): Promise<void> {
+  // The scan can't see this process's loads that are still in flight.
+  internalsOf(cache).namespace.fences.breakPrefix(prefix)
+  try {
+    const batch: Step[] = []
+    for await (const key of cache.keys({ prefix })) {
+      if (batch.push(() => cache.expire(key)) === EXPIRY_BATCH) await takeAllSteps(batch.splice(0))
+    }
+    await takeAllSteps(batch)
+  } catch {
+    // Unlike a scan, a deletion is retried after an outage.
+    await cache.deleteByPrefix(prefix)
+  }
+}
+
+function tagsOfChanges({ keys, tags = [] }: Changes): string[] {
+  return [...tags, ...keys.map(tagOfKey)]
+}
+
+/** Returns the internal tags that link parent entries to the changed results (see core's `part-tags.ts`). */
+export function tagsOfParents({ keys, prefix }: Changes): string[] {
+  return prefix === undefined ? tagsOfChangedParts(keys) : tagsOfRemovedParts(prefix)
+}
+
+/**
+ * With `inheritTags`, waits for a change, and then invalidates the entries that were built from the changed results,
+ * even if the change failed. In the opposite order, a parent could be rebuilt from a stale result.
+ */
+async function thenUpdateParents(
+  cache: Cache,
+  change: Promise<void>,
+  changes: Changes,
+  method: 'deleteByTag' | 'expireByTag',
+): Promise<void> {
+  if (!inheritsTags(cache)) return change
+  await Promise.allSettled([change])
+  const tags = tagsOfParents(changes)
+  return takeAllSteps([() => change, () => tags.length > 0 && cache[method](tags)])
+}
+
+export function inheritsTags(cache: Cache): boolean {
+  return scopes.inheritsTags && internalsOf(cache).namespace.shared.inheritsTags
+}
+
+type Step = () => unknown
+
+/**
+ * Runs all steps concurrently, so that during an outage, each is queued for retry without waiting for another to time
+ * out.
+ *
+ * @throws The first failed step's error, after all steps have settled.
+ */
+async function takeAllSteps(steps: readonly Step[]): Promise<void> {
+  const outcomes = await Promise.allSettled(steps.map(async (step) => step()))
+  const failure = outcomes.find((outcome) => outcome.status === 'rejected')
+  if (failure !== undefined) throw failure.reason
+}
+
+/** Whether the caller is inside `aroundTransaction`, which turns every cache write into a delete. */
+export function isInTransaction(cache: Cache): boolean {
+  return scopes.transactions > 0 && scopes.transactionOver?.(internalsOf(cache).namespace) !== undefined
+}
+
+/**
+ * Returns the steps that delete the keys. Inside a transaction, they skip checking whether the keys exist, so a cache
+ * outage can't delay the transaction.
+ */
+export function deletionsOf(cache: Cache, keys: readonly string[]): Step[] {
+  if (!isInTransaction(cache)) return keys.map((key) => () => cache.delete(key))
+  return [() => cache.deleteMany(keys, { each: false, [IGNORES_RESULT]: true } as { each: false })]
+}

@@ -1,0 +1,75 @@
+/**
+ * Decides where a result is stored.
+ *
+ * It normally goes under its call's plain key, with the signature as its fingerprint. If a miss finds that another
+ * signature holds the key (a *conflict*), the result goes under an exact key instead, with a hidden tag that names the
+ * plain key. A write removes both the plain key and the tag, so it needn't know which calls exist, in any process.
+ */
+import { UNMARKED } from '@mtaio/core/engine'
+
+/** Identifies a call. */
+export interface Address {
+  /** The key that all owners and spellings of the call share. */
+  readonly key: string
+  /** The length of the key's namespace and `keyThis` parts. */
+  readonly prefixLength: number
+  /** The owner's mark, and whatever the key drops from the arguments. */
+  readonly signature: string
+}
+
+/** An entry that was stored without `resultTags` lacks the result's tags, so a reader with that option must miss it. */
+const TAGGED = 'tagged'
+const SIGNED = /^(?:tagged)?~/
+
+/** After this many conflicts, a function assumes that its calls conflict. It also remembers this many calls. */
+const MAX_CONFLICTS = 1000
+
+export function fingerprintOf(signature: string, hasResultTags: boolean): string {
+  if (signature === '') return hasResultTags ? TAGGED : UNMARKED
+  return hasResultTags ? `${TAGGED}~${signature}` : `~${signature}`
+}
+
+/** Whether a stored fingerprint belongs to a call with another signature. Any other mismatch is just overwritten. */
+export function isConflict(stored: string | undefined, { signature }: Address): boolean {
+  if (stored === UNMARKED || stored === TAGGED) return signature !== ''
+  return stored !== undefined && SIGNED.test(stored) && stored.replace(SIGNED, '') !== signature
+}
+
+/** No plain key looks like this, because encoded arguments only start with `#` if they're a hash, which has no `:`. */
+export function exactKeyOf({ key, prefixLength, signature }: Address): string {
+  return `${key.slice(0, prefixLength)}#${signature}:${key.slice(prefixLength)}`
+}
+
+/**
+ * Remembers which of one function's calls use their exact keys. A stray conflict moves only its own call. Forgetting one
+ * is safe, because the next miss finds the conflict again.
+ */
+export class Conflicts {
+  #count = 0
+  /** Whether each recent call uses its exact key, by that key. */
+  readonly #recent = new Map<string, boolean>()
+
+  get isEmpty(): boolean {
+    return this.#count === 0
+  }
+
+  has(address: Address): boolean {
+    if (this.#count === 0) return false
+    return this.#recent.get(exactKeyOf(address)) ?? (this.#count >= MAX_CONFLICTS && address.signature !== '')
+  }
+
+  add(address: Address): void {
+    this.#count++
+    this.#remember(address, true)
+  }
+
+  /** Records that a write has stored the call's result under the plain key. */
+  resolve(address: Address): void {
+    if (this.has(address)) this.#remember(address, false)
+  }
+
+  #remember(address: Address, isExact: boolean): void {
+    const recent = this.#recent.set(exactKeyOf(address), isExact)
+    if (recent.size > MAX_CONFLICTS) recent.delete(recent.keys().next().value!)
+  }
+}

@@ -1,0 +1,101 @@
+import { inspect, TTLCache } from '@mtaio/core'
+import { CacheConfigError } from '@mtaio/exceptions'
+import { expect, it, vi } from 'vitest'
+import { asShared } from '#kit/clients/as-shared.js'
+import { describeConventions } from '../../test-support/compile.js'
+import * as decorators from '../index.js'
+
+const { cachedMethod, memoize } = decorators
+
+const USERS = `class Users {
+  loads = 0
+  constructor(name) { this.name = name }
+  @withCache(cache, options) async me() { this.loads++; return this.name }
+}
+return Users`
+
+describeConventions(({ run }) => {
+  const usersIn = (cache: unknown, options: object) => run<any>(USERS, { ...decorators, cache, options })
+
+  it('gives each instance its own results, and invalidates them all', async () => {
+    const Users = usersIn(new TTLCache(), {})
+    const users = Array.from({ length: 1200 }, (_, index) => new Users(`user ${index}`))
+    for (const user of [...users, ...users]) expect(await user.me()).toBe(user.name)
+    // The first instance had the plain key, so it loads again once the function assumes that its calls conflict.
+    expect(users.slice(1).every(({ loads }) => loads === 1)).toBe(true)
+    await cachedMethod<any, 'me'>(users[5], 'me').invalidate()
+    for (const user of users) await user.me()
+    expect(users.slice(1).every(({ loads }) => loads === 2)).toBe(true)
+  })
+
+  it('refuses a method without keyThis or namespace on a shared cache, when its class is defined', () => {
+    expect(() => usersIn(asShared(new TTLCache()), { namespace: 'me', key: () => 1 })).toThrow(/needs `keyThis`/)
+    expect(() => usersIn(asShared(new TTLCache()), { keyThis: null })).toThrow(/needs a `namespace`/)
+  })
+
+  it('finds a method while a test spies on it', async () => {
+    const user = new (usersIn(new TTLCache(), {}))('Ada')
+    vi.spyOn(user, 'me')
+    for (const member of ['me', user.me]) {
+      await user.me()
+      expect(await cachedMethod(user, member as () => Promise<string>).invalidate()).toBe(true)
+    }
+  })
+})
+
+it('gives functions with one default name their own results, and invalidates them all', async () => {
+  const cache = new TTLCache()
+  let version = 1
+  const [north, south] = ['north', 'south'].map((name) => memoize(cache, async (_id: number) => name + version))
+  expect([await north!(7), await south!(7)]).toEqual(['north1', 'south1'])
+  version++
+  await north!.invalidate(7)
+  expect([await north!(7), await south!(7)]).toEqual(['north2', 'south2'])
+})
+
+it('refuses a second function in a namespace, and shares results with a declared copy', async () => {
+  const cache = new TTLCache()
+  const load = vi.fn(async (id: string) => id)
+  const first = memoize(cache, load, { namespace: 'find' })
+  expect(() => memoize(cache, load, { namespace: 'find' })).toThrow(CacheConfigError)
+  await expect(memoize(() => cache, load, { namespace: 'find' })('7')).rejects.toThrow(CacheConfigError)
+  const copy = memoize(cache, load, { namespace: 'find', keyThis: null })
+  for (let call = 0; call < 100; call++) await (call % 2 ? first : copy)('7')
+  expect(load).toHaveBeenCalledOnce()
+})
+
+it('refuses a wrapped function only if it reads `this`, even if it catches the error', async () => {
+  const cache = new TTLCache()
+  async function guarded(this: { tenant: string }): Promise<string> {
+    try {
+      return this.tenant
+    } catch {
+      return 'fallback'
+    }
+  }
+  const api = {
+    tenant: 'acme',
+    guarded: memoize(cache, guarded),
+    find: memoize(
+      cache,
+      vi.fn(async () => 'row'),
+    ),
+  }
+  await expect(api.guarded()).rejects.toThrow(/needs `keyThis`/)
+  expect(await api.find()).toBe('row')
+})
+
+it('keeps one untagged key per result until spellings conflict, and then both get hits', async () => {
+  const cache = new TTLCache()
+  const load = vi.fn(async (query: object) => Object.keys(query).join())
+  const find = memoize(cache, load, { namespace: 'find' })
+  await find({ tenant: 'acme', id: 7 })
+  expect([...cache.sync.keys()].map((key) => inspect(cache, key).tags)).toEqual([[]])
+  for (let call = 0; call < 50; call++) {
+    expect([await find({ tenant: 'acme', id: 7 }), await find({ id: 7, tenant: 'acme' })]).toEqual([
+      'tenant,id',
+      'id,tenant',
+    ])
+  }
+  expect(load).toHaveBeenCalledTimes(2)
+})

@@ -1,0 +1,166 @@
+/** Implements a memoized function's calls and controls, up to the point where a call needs `getOrSet`. */
+import type { Cache, GetOrSetOptions } from '@mtaio/core'
+import { type CacheInternals, type FastHits, internalsOf, isPromise, scopes } from '@mtaio/core/engine'
+import { removeChanged } from '../invalidation/changes.js'
+import { type Address, exactKeyOf, fingerprintOf } from '../keys/address.js'
+import { defaultNamespaceOf } from '../names/owners.js'
+import { addCallbackReader, addReader, admitReader } from '../names/readers.js'
+import { sharedState } from '../shared-state.js'
+import { type Decorated, unlessUncacheable } from '../wrapper/decorated.js'
+import { ownChangesIn } from '../writes/running-writes.js'
+import { PinnedCall } from './pinned-call.js'
+import { followResult, readOrRun, runUncached } from './read-or-run.js'
+
+export class Reader {
+  readonly #decorated: Decorated
+  readonly #loading: GetOrSetOptions | undefined
+  /** The internals of the cache, unless it comes from a callback. */
+  readonly #fixed: CacheInternals | undefined
+  /** Whether no option affects hits, so that they can skip `getOrSet`. The options are already validated. */
+  readonly #allowsFastHits: boolean
+  /** The namespaces that the cache callback has returned, and that have admitted this function. */
+  readonly #admitted = new WeakSet<object>()
+
+  constructor(decorated: Decorated, loading: GetOrSetOptions | undefined) {
+    this.#decorated = decorated
+    this.#loading = loading
+    this.#allowsFastHits = !(loading?.schema || loading?.refreshAhead)
+    const { namespace } = decorated.options
+    if (typeof decorated.source === 'function') {
+      if (namespace !== undefined) addCallbackReader(decorated, namespace)
+      return
+    }
+    this.#fixed = internalsOf(decorated.source)
+    admitReader(decorated, this.#fixed)
+    const hasOwnName = namespace === undefined && !decorated.isMethod
+    if (hasOwnName) addReader(decorated, this.#fixed, defaultNamespaceOf(decorated))
+  }
+
+  /**
+   * Handles the most common call, an in-memory hit for one string or number, and passes all others to `#call`. Unlike
+   * `#call`, this method is small enough for V8 to inline.
+   */
+  call(self: unknown, args: unknown[]): unknown {
+    const decorated = this.#decorated
+    const isSimple =
+      this.#fixed?.kind === 'local' && decorated.options.when === undefined && decorated.conflicts.isEmpty
+    const id = isSimple ? decorated.simpleKeyOf(args) : undefined
+    const owner = id === undefined ? undefined : decorated.owners.of(self)
+    if (!owner?.isOutermost) return this.#call(self, args, this.#loading)
+    const cache = decorated.source as Cache
+    const key = owner.prefix + id
+    const fingerprint = typeof args[0] === 'string' ? owner.ofString : owner.ofNumber
+    const hit = this.#fastHitsOf(cache, this.#fixed!)?.fastHit(key, fingerprint)
+    if (hit === undefined) {
+      return readOrRun(
+        new PinnedCall(decorated, cache, self, args, decorated.addressOf(self, args, owner)),
+        this.#loading,
+      )
+    }
+    if (scopes.inheritsTags) followResult(cache, key)
+    return hit
+  }
+
+  refresh(self: unknown, args: unknown[]): unknown {
+    return this.#call(self, args, { ...this.#loading, force: true })
+  }
+
+  async invalidate(self: unknown, args: unknown[]): Promise<boolean> {
+    const decorated = this.#decorated
+    const cache = this.#cacheOf(self)
+    const keys = decorated.keysToRemove(cache, self, args, decorated.owners.of(self).prefix)
+    // The tag removes a result under an exact key too, but doesn't report whether there was one.
+    const own = keys.length === 1 && !decorated.conflicts.isEmpty ? [this.keyOf(self, args)] : []
+    let hasExisted = false
+    const deletions = [...new Set([...keys, ...own])].map((key) => async () => {
+      if (await cache.delete(key)) hasExisted = true
+    })
+    await removeChanged(cache, { keys }, deletions)
+    return hasExisted
+  }
+
+  async invalidateAll(self: unknown): Promise<void> {
+    const decorated = this.#decorated
+    const prefix = decorated.owners.of(self).prefix + decorated.instanceOf(self).plain
+    await removeChanged(this.#cacheOf(self), { keys: [], prefix })
+  }
+
+  keyOf(self: unknown, args: unknown[]): string {
+    return this.#storedKeyOf(this.#decorated.addressOf(self, args))
+  }
+
+  #storedKeyOf(address: Address): string {
+    return this.#decorated.conflicts.has(address) ? exactKeyOf(address) : address.key
+  }
+
+  /** Handles any call. It isn't `async`, because the extra promises would cost more than an in-memory hit. */
+  #call(self: unknown, args: unknown[], loading: GetOrSetOptions | undefined): unknown {
+    const decorated = this.#decorated
+    const { when, resultTags } = decorated.options
+    const isUsed = when === undefined || when.apply(self, args)
+    if (isPromise(isUsed)) return this.#callOnceDecided(self, args, loading, isUsed)
+    if (!isUsed) return runUncached(decorated, self, args)
+    const cache = this.#cacheOf(self)
+    const address = this.#addressIn(cache, self, args)
+    if (address === undefined) return runUncached(decorated, self, args, cache)
+    const hits = loading?.force ? undefined : this.#fastHitsOf(cache, this.#fixed ?? internalsOf(cache))
+    const hit = hits?.fastHit(this.#storedKeyOf(address), fingerprintOf(address.signature, resultTags !== undefined))
+    if (hit === undefined) return readOrRun(new PinnedCall(decorated, cache, self, args, address), loading)
+    if (scopes.inheritsTags) followResult(cache, address.key)
+    return hit
+  }
+
+  async #callOnceDecided(
+    self: unknown,
+    args: unknown[],
+    loading: GetOrSetOptions | undefined,
+    isUsed: Promise<unknown>,
+  ): Promise<unknown> {
+    const decorated = this.#decorated
+    let cache: Cache | undefined
+    let pinned: PinnedCall | undefined
+    // Compute the key now, because the caller may mutate the arguments while the promise from `when` is pending.
+    try {
+      cache = this.#cacheOf(self)
+      const address = this.#addressIn(cache, self, args)
+      pinned = address && new PinnedCall(decorated, cache, self, args, address)
+    } catch (error) {
+      // Ignore the error if `when` bypasses the cache, because the call doesn't need a key then.
+      if (await isUsed) throw error
+    }
+    if ((await isUsed) && pinned !== undefined) return readOrRun(pinned, loading)
+    return runUncached(decorated, self, pinned?.originalArguments() ?? args, cache)
+  }
+
+  /**
+   * Returns the call's address, or `undefined` if it doesn't use the cache. It doesn't if its arguments can't be
+   * encoded, or if a subclass's override or an outer `withCache` already stores the method's results in the same cache.
+   */
+  #addressIn(cache: Cache, self: unknown, args: unknown[]): Address | undefined {
+    const decorated = this.#decorated
+    const owner = decorated.owners.of(self)
+    if (!owner.isOutermost && decorated.isPartOfAnother(self, cache)) return undefined
+    return unlessUncacheable(cache, () => decorated.addressOf(self, args, owner))
+  }
+
+  #cacheOf(self: unknown): Cache {
+    const cache = this.#decorated.cacheOf(self)
+    if (this.#fixed !== undefined) return cache
+    const internals = internalsOf(cache)
+    if (!this.#admitted.has(internals.namespace)) {
+      admitReader(this.#decorated, internals)
+      this.#admitted.add(internals.namespace)
+    }
+    return cache
+  }
+
+  /**
+   * Returns the cache's fast path, which is valid for the current tick, or `undefined` if the call must use `getOrSet`.
+   * There's none if a subclass, proxy, or spy replaces `getOrSet`, because the replacement must see every call.
+   */
+  #fastHitsOf(cache: Cache, internals: CacheInternals): FastHits | undefined {
+    if (internals.kind === 'shared' || !this.#allowsFastHits || internals.getOrSet !== cache.getOrSet) return undefined
+    const isInWrite = sharedState.writes.size > 0 && ownChangesIn(internals.namespace).length > 0
+    return !isInWrite && internals.sync.hasFastHits() ? internals.sync : undefined
+  }
+}
