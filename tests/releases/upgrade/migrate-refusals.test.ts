@@ -3,9 +3,19 @@ import { type MigrateOptions, type MigrationProgress, migrate } from '@mtaio/dis
 import { describe, expect, it, vi } from 'vitest'
 import { interceptCommands, recordCommands } from '#kit/simulated/commands.js'
 import type { SimulatedNode } from '#kit/simulated/virtual-time.js'
+import { PAGE } from '../../../packages/distributed/src/redis/migrate/run.js'
 import { contentOf, KEY } from './old-data.js'
 import { GUARD, MINUTE, PRESENCE, STATE, stateOn, storeOn } from './simulated/servers.js'
-import { CLUSTER, NEEDS_MIGRATION, ONE_SERVER, REPLICAS, simulate, TAGGED, type Upgrade } from './simulated/upgrade.js'
+import {
+  CLUSTER,
+  type CurrentClient,
+  NEEDS_MIGRATION,
+  ONE_SERVER,
+  REPLICAS,
+  simulate,
+  TAGGED,
+  type Upgrade,
+} from './simulated/upgrade.js'
 
 const MIB = 2 ** 20
 const OLD_CLIENTS = { name: 'CacheConfigError', code: 'OLD_CLIENTS' }
@@ -96,6 +106,57 @@ describe.each([ONE_SERVER, REPLICAS, CLUSTER])(
         expect(await contentOf(newClient())).toEqual(entries)
       }),
     )
+  },
+)
+
+describe.each([ONE_SERVER, REPLICAS, CLUSTER])(
+  "if its own client's sample misses the old entries on $name, migrate",
+  (topology) => {
+    /** Stores an old entry, and makes each sample find nothing, as it does among many other keys. */
+    function hideOldEntry({ nodes, old }: Upgrade): void {
+      old.set('key', 1, TAGGED)
+      for (const node of nodes) {
+        interceptCommands(node, /^SCAN /, (command, execute) =>
+          String(command.at(-1)) === String(PAGE) ? execute(command) : [Buffer.from('0'), []],
+        )
+      }
+    }
+
+    async function interrupt(cache: CurrentClient, phase: MigrationProgress['phase']): Promise<void> {
+      const stop = onceWhile(phase, () => {
+        throw new Error('interrupted')
+      })
+      await expect(migrate(cache, stop)).rejects.toThrow('interrupted')
+    }
+
+    it('converts them without asking', () =>
+      simulate(topology, async (upgrade) => {
+        hideOldEntry(upgrade)
+        const cache = upgrade.newClient()
+        await migrate(cache)
+        expect(await cache.get('key')).toBe(1)
+      }))
+
+    it('leaves a client that refuses the cache if it was interrupted', () =>
+      simulate(topology, async (upgrade) => {
+        hideOldEntry(upgrade)
+        const cache = upgrade.newClient()
+        await interrupt(cache, 'converting')
+        await expect(cache.deleteByTag('tag')).rejects.toMatchObject(NEEDS_MIGRATION)
+        await migrate(cache)
+        expect(await cache.get('key')).toBe(1)
+      }))
+
+    it('asks what to do if that client invalidated entries after a run that found nothing', () =>
+      simulate(topology, async (upgrade) => {
+        const cache = upgrade.newClient()
+        await interrupt(cache, 'checking')
+        hideOldEntry(upgrade)
+        await upgrade.sleep(10)
+        await cache.deleteByTag('tag')
+        await upgrade.sleep(10 * MINUTE)
+        await expect(migrate(upgrade.newClient())).rejects.toMatchObject(IN_DOUBT)
+      }))
   },
 )
 
