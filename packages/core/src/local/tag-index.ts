@@ -25,10 +25,7 @@ export class TagIndex extends KeyIndex {
     super(links)
   }
 
-  /**
-   * Returns the slots that have a tag, in write order. Don't rename it: other mtaio versions in the same process call
-   * it.
-   */
+  /** Returns the slots that have a tag, in write order. */
   of(tag: string): number[] {
     return this.links.slotsOf(this.find(tag))
   }

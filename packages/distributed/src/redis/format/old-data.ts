@@ -4,7 +4,7 @@
  *
  * - `mtaio#//format` holds its *state*: `current`, `migrating`, or `mixed` if a 1.x client has written format 1.
  * - `mtaio//latest` holds `format 2` once a client has looked for old data. Every format 1 invalidation overwrites it.
- * - `mtaio//nodes` exists while release 0.2 is running.
+ * - `mtaio//nodes` exists while release 0.2 is running, and for 150 seconds after a 1.x client falls back to format 1.
  */
 import { crc32 } from '../../codec/crc32.js'
 import { checksumSeed } from './envelope.js'
