@@ -56,7 +56,7 @@ export interface SharedInternals extends CommonInternals {
   readonly signal: AbortSignal | undefined
   /** The `timeout` that was passed to `cache.with`, if any, converted to milliseconds. */
   readonly timeout: number | undefined
-  /** Returns a view of the handle with `originals: true`. */
+  /** Treats the namespace as if it had been opened with `originals: true`, and returns the handle. */
   asOriginals<T>(): Cache<T>
   updates<T>(): AtomicUpdates<T>
 }

@@ -18,9 +18,12 @@ export class Reads<T> {
     private readonly reporter: Reporter<T>,
   ) {}
 
-  /** Returns the near cache, or `undefined` if an explicit `consistency` level requires reading from the store. */
-  nearFor({ consistency }: CallSettings): NearNamespace<T> | undefined {
-    return consistency === undefined ? this.entries.near : undefined
+  /**
+   * Returns the near cache, or `undefined` if the call must read from the store: it has an explicit `consistency`
+   * level, or reads an original, whose copy could outlive a logout.
+   */
+  nearFor({ consistency, isOriginal }: CallSettings): NearNamespace<T> | undefined {
+    return consistency === undefined && !isOriginal ? this.entries.near : undefined
   }
 
   /**
