@@ -21,8 +21,8 @@ export interface SqliteCacheOptions<T = any> extends SharedCacheOptions<T> {
   path: string | URL
   /**
    * The approximate size limit for the file and its write-ahead log, in bytes or as a string such as `'64mb'` (values
-   * below 256 KiB are raised to 256 KiB). The least recently used entries are evicted first. Use the same limit in all
-   * processes.
+   * below 256 KiB are raised to 256 KiB). The least recently used entries are evicted first, except in `originals`
+   * namespaces. Use the same limit in all processes.
    *
    * @defaultValue '1gb'
    */

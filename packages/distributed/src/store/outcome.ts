@@ -38,11 +38,19 @@ export function outcomeOf(error: unknown): FailedOutcome {
 /** Error codes with which a reachable store rejects a command. Hosted services reply with `ERR` when they're full. */
 const REFUSALS = new Set(['OOM', 'MISCONF', 'DISK_FULL', 'ERR', 'NOPERM', 'UNKNOWN_COMMAND', 'CROSSSLOT'])
 
+const answers = new WeakSet<Error>()
+
+/** Marks a store's own rejection whose code doesn't show that, such as `FULL`, and returns that error. */
+export function markAnswered<E extends Error>(error: E): E {
+  answers.add(error)
+  return error
+}
+
 /**
  * Whether the store responded to the operation that failed. A rejection is a response, so it doesn't indicate an
  * outage.
  */
 export function isAnswer(error: unknown): boolean {
-  if (!(error instanceof CacheConnectionError)) return true
+  if (!(error instanceof CacheConnectionError) || answers.has(error)) return true
   return error.causes.size > 0 ? [...error.causes.values()].every(isAnswer) : REFUSALS.has(error.code)
 }

@@ -22,7 +22,7 @@ const MAX_MARGIN = 32 * 1024 * 1024
  * When SQLite starts reusing the write-ahead log, it truncates the log to this multiple of the checkpoint threshold
  * (`limits.wal`).
  */
-const LOG_SLACK = 1.25
+export const LOG_SLACK = 1.25
 /**
  * After the file hits a disk quota, its size at that point is used as the limit for this many ms. The limit then
  * expires, in case the quota has been raised.

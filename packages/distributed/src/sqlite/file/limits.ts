@@ -18,7 +18,7 @@ export interface Limits {
   readonly unchecked: number
 }
 
-/** The lower bound for `maxBytes`. The empty tables take 56 KiB, and each commit adds several pages to the WAL. */
+/** The lower bound for `maxBytes`. The empty tables take 64 KiB, and each commit adds several pages to the WAL. */
 const MIN_BYTES = 256 * 1024
 /**
  * SQLite's default checkpoint threshold. Checkpoints block the event loop, so a larger WAL would cause longer pauses.

@@ -96,7 +96,7 @@ const TABLES = `
 `
 
 /**
- * A table and an index that don't require a new schema version. They're added to a file that lacks them, and a
+ * Tables and an index that don't require a new schema version. They're added to a file that lacks them, and a
  * `heads` row is only used while its version matches the entry's.
  */
 const ADDITIONS = `
@@ -108,6 +108,12 @@ const ADDITIONS = `
   );
 
   CREATE INDEX IF NOT EXISTS unfinished_by_name ON unfinished (kind, name);
+
+  -- The namespaces that eviction spares.
+  CREATE TABLE IF NOT EXISTS originals (
+    id INTEGER PRIMARY KEY,
+    prefix TEXT NOT NULL UNIQUE
+  );
 `
 
 /**
@@ -147,7 +153,7 @@ export function checkVersion(version: number, path: string): void {
  * the connection to roll back.
  */
 export function completeTables(connection: Connection, path: string): void {
-  if (connection.prepare("SELECT 1 FROM sqlite_schema WHERE name = 'heads'").get() !== undefined) return
+  if (connection.prepare("SELECT 1 FROM sqlite_schema WHERE name = 'originals'").get() !== undefined) return
   connection.exec('BEGIN IMMEDIATE')
   if (!hasTables(connection, path)) connection.exec(TABLES)
   connection.exec(ADDITIONS)

@@ -6,10 +6,13 @@
  * there in batches, with the current sequence number. An overwritten entry is added to `uses` when it comes up for
  * eviction. A cursor, `hand`, tracks progress through the first list, and every entry behind it is in the second.
  *
+ * Originals are the exception: eviction drops them from both lists as it meets them, which takes no disk space.
+ *
  * Unlike in exact LRU, a read is dated from when it's saved, and reads are ignored while the in-memory buffer is full.
  */
 
 import { OLD_ROW, type OldRow, retireRow, rowBytes } from '../entries/entry-rows.js'
+import { isOriginal, markOriginals } from '../entries/originals.js'
 import type { Database } from '../file/database.js'
 
 /** The maximum number of recently read entries to buffer in memory (about 1 MB). */
@@ -22,11 +25,13 @@ const WINDOW = 128
  * A row that may be evicted. `usedAt` is the sequence number of its last use according to the `uses` table, or `null`
  * if it isn't listed there.
  */
-type Candidate = [...OldRow, usedAt: number | null]
+type Candidate = [...OldRow, usedAt: number | null, keptUntil: number | null]
 
 export class Eviction {
   /** The IDs of entries whose reads haven't been saved to the `uses` table yet. */
   readonly #unsaved = new Set<number>()
+  /** The prefixes of the `originals` namespaces that this process has opened, and the file may not have marked yet. */
+  readonly unsavedMarks = new Set<string>()
 
   /** The number of entries evicted, including in transactions that were rolled back. */
   evicted = 0
@@ -53,14 +58,20 @@ export class Eviction {
     saveUses(database, ids)
   }
 
+  /** Writes `unsavedMarks`. The caller clears them once the transaction has committed. */
+  saveMarks(database: Database): void {
+    for (const prefix of this.unsavedMarks) markOriginals(database, prefix)
+  }
+
   /**
-   * Evicts the least recently used entries, except those written by the current transaction.
+   * Evicts the least recently used entries, except originals and those written by the current transaction.
    *
    * @param bytes - How many bytes to free.
    * @param maxRows - The maximum number of rows to examine.
    * @returns `true` if it freed enough or ran out of candidates, or `false` if it reached `maxRows`.
    */
   evict(database: Database, bytes: number, maxRows: number, now: number): boolean {
+    this.saveMarks(database)
     let bytesLeft = bytes
     for (let seen = 0; seen < maxRows; seen += WINDOW) {
       const candidates = oldestOf(database)
@@ -68,10 +79,12 @@ export class Eviction {
       const spared: number[] = []
       for (const { row, rank, movesHand } of candidates) {
         if (bytesLeft <= 0) break
-        const [id, key, writtenAt, recordBytes, version, usedAt] = row
+        const [id, key, writtenAt, recordBytes, version, usedAt, keptUntil] = row
         if (movesHand) database.changeState().hand = rank
         if (movesHand && usedAt !== null) continue
-        if (this.#unsaved.delete(id)) spared.push(id)
+        const hasExpired = keptUntil !== null && keptUntil <= now
+        if (!hasExpired && isOriginal(database, key)) database.sql('DELETE FROM uses WHERE entry = ?').run(id)
+        else if (this.#unsaved.delete(id)) spared.push(id)
         else if (version > rank) database.sql('INSERT OR REPLACE INTO uses VALUES (?, ?)').run(id, version)
         else {
           retireRow(database, [id, key, writtenAt, recordBytes, version], now, 'evicted')
@@ -102,13 +115,13 @@ function saveUses(database: Database, ids: readonly number[]): void {
 function oldestOf(database: Database): { row: Candidate; rank: number; movesHand: boolean }[] {
   const byWrite = database
     .sql(`
-      SELECT ${OLD_ROW}, position FROM entries LEFT JOIN uses ON entry = id
+      SELECT ${OLD_ROW}, position, kept_until FROM entries LEFT JOIN uses ON entry = id
       WHERE id > ? AND id <= ? ORDER BY id LIMIT ${WINDOW}`)
     .all<Candidate>(database.state.hand, database.sequenceAtBegin)
     .map((row) => ({ row, rank: row[0], movesHand: true }))
   const byRead = database
     .sql(`
-      SELECT ${OLD_ROW}, position FROM uses JOIN entries ON id = entry
+      SELECT ${OLD_ROW}, position, kept_until FROM uses JOIN entries ON id = entry
       WHERE position < ? ORDER BY position, entry LIMIT ${WINDOW}`)
     .all<Candidate>(byWrite[WINDOW - 1]?.rank ?? database.sequenceAtBegin + 1)
     // Add 0.5 because a read recorded at a sequence number happened after the write with that number.

@@ -89,11 +89,6 @@ describe.each(canMount ? (['tmpfs', 'limit'] as const) : (['limit'] as const))('
     ['is in use', '', 400],
     ['was just opened', 'await cache.close(); cache = open(); await cache.start()', 400],
     ['is closed', 'await cache.close(); cache = open()', 400],
-    [
-      'is too small for a reserve',
-      'await cache.clear(); await cache.close(); cache = open(); await write(cache, 0, 50); await cache.close(); cache = open(); await cache.start()',
-      1,
-    ],
   ])('the cache recovers if another program fills the disk while the cache %s', async (_state, prepare, kept) => {
     const { codes, ...facts } = await run(
       disk,
@@ -186,28 +181,82 @@ describe.runIf(canMount)('when the disk is full or nearly full', () => {
     expect(facts).toEqual({ codes: ['DISK_FULL', 'DISK_FULL'], left: [10_000, 10_000, 0] })
   })
 
-  it("rejected writes of new keys don't queue deletions, which could overflow and clear the cache", async () => {
+  it("rejected writes of new keys don't overflow the retry queue, which would clear the cache", async () => {
     const facts = await run(
       'tmpfs',
       `${STUCK}
-      await write(cache, 50, 70)
+      await attempt(cache.setMany(Array.from({ length: 10_100 }, (_, i) => ['new' + i, i])))
       freeDisk()
-      await cache.set('last', 1)
-      const raw = new (process.getBuiltinModule('node:sqlite').DatabaseSync)(path)
-      print({ left: await count(cache), traces: raw.prepare('SELECT name FROM changes').all() })`,
+      await cache.set('new10099', 1)
+      await cache.close()
+      print({ left: await count(open()) })`,
     )
-    expect(facts).toEqual({ codes: Array(20).fill('DISK_FULL'), left: 51, traces: [] })
+    expect(facts.left).toBe(51)
   })
 
+  it.each(['before', 'after'])(
+    "a rejected set outdates another client's load that ends %s the cleanup",
+    async (when) => {
+      const facts = await run(
+        'tmpfs',
+        `${STUCK}
+      const other = open()
+      const [started, source] = [Promise.withResolvers(), Promise.withResolvers()]
+      const loading = other.getOrSet('new', () => (started.resolve(), source.promise))
+      await started.promise
+      await attempt(cache.set('new', 'newer'))
+      freeDisk()
+      if (${when === 'after'}) await cache.close()
+      source.resolve('older')
+      await loading
+      await other.close()
+      await cache.close()
+      print({ isCached: await open().has('new') })`,
+      )
+      expect(facts).toEqual({ codes: ['DISK_FULL'], isCached: false })
+    },
+  )
+
   it.each([
-    ['a deletion', "await cache.delete('k1')"],
+    ['delete', "await attempt(cache.delete('k1'))", 49],
+    ['deleteByPrefix', "await attempt(cache.deleteByPrefix('k1'))", 39],
+    ['clear', 'await attempt(cache.clear())', 0],
     [
-      'a minute without any write',
-      "await attempt(cache.increment('n')); const { now } = Date; Date.now = () => now() + 60_000; await cache.increment('n')",
+      'delete after a minute without any write',
+      "await attempt(cache.increment('n')); const { now } = Date; Date.now = () => now() + 61_000; await attempt(cache.delete('k1'))",
+      49,
     ],
-  ])('%s resets the cache to an empty file and emits DISK_FULL', async (_cause, code) => {
-    const facts = await run('tmpfs', `${STUCK}\n${code}\nprint({ kept: await cache.has('k2'), discards })`)
-    expect(facts).toMatchObject({ kept: false, discards: ['DISK_FULL'] })
+  ])('a %s is queued, and the file keeps its sessions', async (_call, code, left) => {
+    const facts = await run(
+      'tmpfs',
+      `const auth = new SqliteCache({ path, namespace: 'auth' })
+      await auth.namespace('sessions', { originals: true }).set('ada', 1, '1d')
+      await auth.close()
+      ${STUCK}
+      ${code}
+      const isHidden = !(await cache.has('k1'))
+      freeDisk()
+      await cache.close()
+      const session = await new SqliteCache({ path, namespace: 'auth' }).namespace('sessions').get('ada')
+      print({ isHidden, session, left: await count(open()), discards })`,
+    )
+    expect(facts).toMatchObject({ isHidden: true, session: 1, left, discards: [] })
+    expect(facts.codes.at(-1)).toBe('DISK_FULL')
+  })
+
+  it('writes evict cached entries to make room, but no sessions', async () => {
+    const facts = await run(
+      'tmpfs',
+      `const cache = open()
+      const sessions = cache.namespace('sessions', { originals: true })
+      await write(sessions, 0, 100)
+      await write(cache, 0, 350)
+      fillDisk()
+      await write(cache, 350, 1000)
+      await attempt(sessions.delete('k0'))
+      print({ sessions: await count(sessions), last: await cache.has('k999') })`,
+    )
+    expect(facts).toEqual({ codes: [], sessions: 99, last: true })
   })
 
   it('writes evict only about as much as they need', async () => {

@@ -6,9 +6,8 @@
  * housekeeping only attempt the checkpoint, unless deletions are queued for retry.
  *
  * If even an eviction can't be committed, writes wait briefly, because disks are often only full for a moment. After
- * that, a deletion replaces the cache file with an empty one, since other processes would otherwise keep reading the
- * stale entry. Other writes fail at first. After a minute, they replace the file too, because the cache's own files may
- * be filling the disk.
+ * that, they fail until there's space, and deletions go to the retry queue. Replacing the file would free space too, but
+ * it may hold sessions.
  */
 import type { CacheError } from '@mtaio/exceptions'
 import type { SqliteRetryQueue } from '../entries/retry-queue.js'
@@ -42,11 +41,6 @@ type Outcome = 'done' | 'no room' | 'log in use'
 const MAX_STEP_BYTES = 256 * 1024
 /** How long writes wait when no space can be freed, in ms. This is less than the default `operationTimeout`. */
 const MAX_WAIT = 1500
-/**
- * How long the disk must stay full, in ms, before a write other than a deletion replaces the cache file with an empty
- * one.
- */
-const MAX_STUCK = 60_000
 
 export class FullDisk {
   /** When we first failed to free space for a caller's write, or `undefined` if writes are succeeding. */
@@ -81,13 +75,7 @@ export class FullDisk {
       outcome === 'log in use' ? fileError(file.path, 'DISK_FULL', fileError(file.path, 'LOG_PINNED')) : error
     if (purpose === 'upkeep') return { error: cause, mayPass: outcome === 'log in use' }
     this.#stuckSince ??= now()
-    const stuckFor = now() - this.#stuckSince
-    // Give up and replace the file sooner for a deletion, because other processes can still read the stale entry. Do
-    // the same for an error other than `DISK_FULL`, which indicates a quota or file size limit that waiting won't fix.
-    const isUrgent = purpose === 'removal' || error.code !== 'DISK_FULL'
-    const isHopeless = outcome === 'no room' && stuckFor >= (isUrgent ? MAX_WAIT : MAX_STUCK)
-    if (isHopeless && file.discard(error)) return undefined
-    return { error: cause, mayPass: stuckFor < MAX_WAIT }
+    return { error: cause, mayPass: now() - this.#stuckSince < MAX_WAIT }
   }
 
   #makeRoom(database: Database, attempted: number): Outcome {
