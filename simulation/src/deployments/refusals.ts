@@ -152,8 +152,7 @@ class RefusingRun {
   #markersOn(node: DirectNode): Reply[] {
     const { command } = this
     const head = Buffer.from(command[FIRST_KEY + Number(command[2])] as Uint8Array)
-    const first = FIRST_KEY + head.readUInt8(2)
-    return command.slice(first, first + head.readUInt32BE(11)).map((key) => node.peek(key as string) ?? null)
+    return command.slice(FIRST_KEY, FIRST_KEY + head.readUInt32BE(10)).map((key) => node.peek(key as string) ?? null)
   }
 }
 

@@ -100,11 +100,12 @@ const tombstone = fc.record({ key, entry: fc.constantFrom(DELETION, GAP), versio
   }),
 )
 const checkOrRemove = fc
-  .record({ action: fc.constantFrom(Opcode.check, Opcode.remove), key, version, group, expected })
+  .record({ action: fc.constantFrom(Opcode.check, Opcode.remove), key, version, group, expected, flags })
   .map(
-    ({ action, key, version, group, expected }): ScriptOperation => ({
+    ({ action, key, version, group, expected, flags }): ScriptOperation => ({
       ...markerOperation(action, key, version, group),
       expected,
+      flags,
     }),
   )
 const invalidation = fc
@@ -303,6 +304,20 @@ const rivalRefreshes = some(
   10,
 ).map(oneByOne)
 
+/** Operations that require a record meet one that's missing, older, newer, expired, or deleted. */
+const requiredRecords = some(
+  fc.tuple(
+    fc.oneof(store, store, tombstone, checkOrRemove),
+    fc.constantFrom(0, 0, Flag.NEEDS_RECORD, Flag.NEEDS_VALUE),
+    settings,
+  ),
+  10,
+).map((steps): Commands[] =>
+  steps.map(([operation, flags, rest]) => (isSlotted) => [
+    applyCommand([{ ...operation, key: 'plain', flags }], { ...rest, ...rulesOf(isSlotted) }),
+  ]),
+)
+
 /** Increments that also set their counter's TTL. */
 const touchingIncrements = some(
   fc.oneof(
@@ -370,6 +385,7 @@ const anyHistory = fc.oneof(
   { weight: 1, arbitrary: rivalSweeps },
   { weight: 1, arbitrary: rivalRecords },
   { weight: 2, arbitrary: rivalRefreshes },
+  { weight: 2, arbitrary: requiredRecords },
   { weight: 1, arbitrary: longLists },
 )
 
