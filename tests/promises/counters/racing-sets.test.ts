@@ -1,11 +1,8 @@
-/**
- * A `set` can lose to another client's steady increments (docs/counters.md). Each known way to make it win breaks one
- * of these programs.
- */
+/** A `set` must win against another client's steady increments, without harming other writes. */
 import { expect, it } from 'vitest'
 import { errorOf } from '#kit/simulated/one-server.js'
 import { inScenario, ONE_SERVER, type Scenario, TWO_REPLICAS } from '#kit/simulated/scenario.js'
-import { carries } from '#kit/simulated/sends.js'
+import { carries, interceptSends } from '#kit/simulated/sends.js'
 
 /** Sets a counter from 30 ms away, while a client next to the server keeps incrementing it. */
 async function setBusyCounter({ testbed, cache, other }: Scenario): Promise<void> {
@@ -23,9 +20,45 @@ async function setBusyCounter({ testbed, cache, other }: Scenario): Promise<void
   }
 }
 
-it('a set resolves, even if increments overtake each of its attempts', () =>
+it.each([false, true])('a set resets a busy counter (just after a clear: %s)', (isCleared) =>
   inScenario(ONE_SERVER, async (scenario) => {
-    for (let round = 0; round < 10; round++) await expect(setBusyCounter(scenario)).resolves.toBeUndefined()
+    const { cache, other } = scenario
+    for (let round = 0; round < 5; round++) {
+      if (isCleared) await other.clear()
+      await other.increment('visits', 1e6)
+      await setBusyCounter(scenario)
+      expect(await cache.get('visits')).toBeLessThan(1e6)
+    }
+  }),
+)
+
+it('increments that add up to zero during a refresh keep the counter', () =>
+  inScenario(ONE_SERVER, async ({ testbed, cache, other }) => {
+    await other.increment('visits', 7)
+    await testbed.sleep(100)
+    const load = async (): Promise<number> => {
+      await other.increment('visits', 1)
+      await other.increment('visits', -1)
+      return 100
+    }
+    await cache.getOrSet('visits', load, { force: true })
+    expect(await other.get('visits')).toBe(7)
+  }))
+
+it('a delete rejects if commits that add tags overtake each of its attempts', () =>
+  inScenario(ONE_SERVER, async ({ testbed, client, cache, other }) => {
+    await other.set('key', 'revoked')
+    interceptSends(client, ({ command, send }) => {
+      if (command[0] === 'EVALSHA') testbed.time.schedule(send, 1500)
+      else send()
+    })
+    let isDeleting = true
+    const deleting = errorOf(cache.with({ timeout: '5m' }).delete('key')).finally(() => (isDeleting = false))
+    for (let i = 0; isDeleting; i++) {
+      await other.transaction(async (txn) => txn.set('key', (await txn.get('key'))!, { tags: [`tag ${i}`] }))
+      await testbed.sleep(100)
+    }
+    expect(await deleting).toMatchObject({ code: 'CONFLICT' })
   }))
 
 it("after a set has raced with increments, its client's late write doesn't restore a deleted session", () =>

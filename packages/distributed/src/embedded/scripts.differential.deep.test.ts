@@ -57,7 +57,7 @@ const key = fc.constantFrom(...Object.keys(GROUPS))
 const version = fc
   .tuple(
     fc.constantFrom(0, 1, 2, 1500),
-    fc.constantFrom(0, 0, 1),
+    fc.constantFrom(0, 0, 0, 0, 1, 1, 0x7ffe, 0x7fff, 0xffff),
     fc.constantFrom(7, 2 ** 31),
     // The last four bits are the version's kind: a write, a load, a refresh, an expiry, or an increment.
     fc.constantFrom(0, 0, 1, 3, 0x13, 4, 0x0f, 0xffff),
@@ -184,6 +184,7 @@ const increment = fc
     expiresAt,
     ttl,
     mayStart: fc.constantFrom(true, true, false),
+    flags: fc.constantFrom(0, Flag.KEEPS_TIME),
     rest: settings,
   })
   .map(({ rest, ...own }): Commands => {
@@ -323,7 +324,7 @@ const touchingIncrements = some(
   fc.oneof(
     store.map((operation) => applyCommand([operation])),
     fc
-      .record({ version, expiresAt, ttl, touches: fc.boolean() })
+      .record({ version, expiresAt, ttl, touches: fc.boolean(), flags: fc.constantFrom(0, Flag.KEEPS_TIME) })
       .map((own) => incrementCommand({ ...own, key: 'plain', by: 1, markers: GROUPS.plain!, mayStart: true })),
   ),
   8,
