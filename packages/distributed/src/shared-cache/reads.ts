@@ -67,10 +67,11 @@ export class Reads<T> {
   }
 
   /**
-   * With `inheritTags`, if a loader made this read, adds the entry's tags to the value that the loader is computing.
+   * Records a read's hit. With `inheritTags`, if a loader made this read, adds the entry's tags to the value that the loader is computing.
    */
   passTags(found: Lookup | undefined): void {
     const { client, path } = this.entries
+    if (found?.entry !== undefined) client.storeHits++
     if (scopes.inheritsTags) scopes.load?.usePart({ shared: client, path }, found?.entry?.tags)
   }
 
