@@ -24,7 +24,9 @@ it.each([false, true])('a set resets a busy counter (just after a clear: %s)', (
   inScenario(ONE_SERVER, async (scenario) => {
     const { cache, other } = scenario
     for (let round = 0; round < 5; round++) {
-      if (isCleared) await other.clear()
+      await other.delete('visits')
+      // A `clear` dates its client's next versions ahead.
+      if (isCleared) await other.namespace('unrelated').clear()
       await other.increment('visits', 1e6)
       await setBusyCounter(scenario)
       expect(await cache.get('visits')).toBeLessThan(1e6)

@@ -78,9 +78,9 @@ const WRITES: [name: string, kinds: string[], write: Write][] = [
   ['racing deletes', ['tombstone'], onEntry(racing(remove))],
   ['a delete of a missing key', ['tombstone'], remove],
   ['invalidations of an unused tag', ['tag'], racing(invalidate)],
-  ['deleteByPrefix', ['tombstone', 'prefixes'], onEntry((a) => a.deleteByPrefix('k'))],
+  ['deleteByPrefix', ['tombstone', 'prefixes', 'scans'], onEntry((a) => a.deleteByPrefix('k'))],
   // In a Redis Cluster, a recent entry leaves a brief tombstone.
-  ['clear', ['tombstone'], onEntry((a) => a.clear())],
+  ['clear', ['tombstone', 'scans'], onEntry((a) => a.clear())],
 ]
 
 /** The keys that belong to the cache or a namespace, rather than to a write. See `redis/format/keys.ts`. */
