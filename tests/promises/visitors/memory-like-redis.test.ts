@@ -182,6 +182,26 @@ describe.each(requireRedis() ? ['memory', 'Redis'] : ['memory'])('in %s', (backe
     }
   })
 
+  it.each<[string, (cache: Cache, entries: Record<string, unknown>, change: () => void) => Promise<unknown>]>([
+    ['setMany', (cache, entries, change) => Promise.all([cache.setMany(entries), change()])],
+    [
+      "a transaction's setMany",
+      (cache, entries, change) => cache.transaction((txn) => Promise.all([txn.setMany(entries), change()])),
+    ],
+  ])('%s copies every value before an asynchronous schema has accepted the first', async (_, write) => {
+    const validate = (value: unknown) => slowly(value === 'bad' ? { issues: [{ message: 'bad' }] } : { value })
+    const posts = (await open()).namespace<any>('posts', {
+      schema: { '~standard': { version: 1, validate } },
+    })
+    const second = post()
+    await write(posts, { first: post(), second }, () => edit(second))
+    expect(await posts.get('second')).toStrictEqual(post())
+    // The first value's rejection must not go unhandled when the second one throws.
+    const refused = write(posts, { invalid: 'bad', unstorable: new User() }, () => {})
+    expect(await codeOf(refused)).toBe('CacheSerializationError')
+    await slowly(undefined)
+  })
+
   it('a value that the schema would reject after serialization is refused', async () => {
     const validate = (value: any) => (value.at instanceof Date ? { value } : { issues: [{ message: 'no date' }] })
     const schema = { '~standard': { version: 1, vendor: 'test', validate } } as const

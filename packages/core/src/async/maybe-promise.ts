@@ -16,6 +16,17 @@ export function allOf<V>(values: MaybePromise<V>[]): MaybePromise<V[]> {
   return values.some(isPromise) ? Promise.all(values) : (values as V[])
 }
 
+/** Calls `step` for every item without waiting for the earlier ones, and returns the results. */
+export function inParallel<I, R>(items: readonly I[], step: (item: I) => MaybePromise<R>): MaybePromise<R[]> {
+  const results = items.map((item) => {
+    const result = started(step(item))
+    // Prevent an unhandled rejection: if a later step throws synchronously, this promise is never awaited.
+    if (isPromise(result)) result.catch(() => undefined)
+    return result
+  })
+  return allOf(results)
+}
+
 /** Calls `step` for each item sequentially, and returns the results. Stops at the first failure. */
 export function inSequence<I, R>(items: readonly I[], step: (item: I) => MaybePromise<R>): MaybePromise<R[]> {
   const results: R[] = []

@@ -52,6 +52,7 @@ export function storeBackend<T>(scope: TransactionScope<T>): TransactionBackend<
     defaultTtl,
     loading: scope.defaults.defaults,
     now: entries.date,
+    serializes: true,
     checkOpen,
     async read(key) {
       scopes.noteRead?.(state.loads, key)

@@ -3,7 +3,7 @@
  * accept that form too. Otherwise, the write would succeed but every read would miss.
  */
 import type { StandardSchema } from '@mtaio/core'
-import { andThen, isPromise, type MaybePromise, parseStored, parseValue, quoted } from '@mtaio/core/engine'
+import { andThen, inParallel, isPromise, type MaybePromise, parseStored, parseValue, quoted } from '@mtaio/core/engine'
 import { CacheSerializationError } from '@mtaio/exceptions'
 import type { ValueCodec } from '../codec/value-codec.js'
 import type { NewValue } from './writes.js'
@@ -23,15 +23,8 @@ export function validateValues<T>(
     andThen(parseValue(schema, key, value), () =>
       checkReadable(schema, codec, key, value, codec.asRead(key, value, encoded)),
     )
-  const checks: Promise<unknown>[] = []
-  for (const each of values) {
-    const check = validate(each)
-    if (!isPromise(check)) continue
-    // Prevent an unhandled rejection: if a later value throws synchronously, this promise is never awaited.
-    check.catch(() => undefined)
-    checks.push(check)
-  }
-  return checks.length === 0 ? undefined : Promise.all(checks)
+  const checks = inParallel(values, validate)
+  return isPromise(checks) ? checks : undefined
 }
 
 /**
