@@ -82,6 +82,10 @@ function isFromIteration(args: readonly unknown[]): boolean {
   return collection instanceof Map && collection.has(position) && collection.get(position) === item
 }
 
+function isCollection(value: unknown): boolean {
+  return typeof value === 'object' && value !== null && Symbol.iterator in value
+}
+
 /** Makes every method of a cache class check its arguments with `ownArguments` before it does anything. */
 export function refuseExtraArguments(prototype: object, api: 'sync' | 'async'): void {
   for (const name of Object.keys(SIGNATURES) as MethodName[]) {
@@ -94,9 +98,10 @@ export function refuseExtraArguments(prototype: object, api: 'sync' | 'async'): 
 }
 
 function checking(name: MethodName, method: Method, rejects: boolean): Method {
-  const alwaysOwn = Math.min(SIGNATURES[name][0], 2)
+  const [count] = SIGNATURES[name]
   return function (...args) {
-    if (args.length <= alwaysOwn) return method.apply(this, args)
+    // Keep this path short, because it's part of every hit. Passing `args` to a helper would allocate the array.
+    if (args.length <= count && !isCollection(args[2])) return method.apply(this, args)
     let own: unknown[]
     try {
       own = ownArguments(name, args)
