@@ -14,6 +14,8 @@ const MAX_FAST_PROPERTIES = 128
 const HIDDEN_CLASS = 90
 /** Bytes for the offsets of a parsed URL's parts. */
 const URL_PARTS = 150
+/** Bytes for the record of one header or query parameter, excluding its text. */
+const PAIR = 80
 /** A property name of at least this length is probably an ID or a URL, unless it consists of words. */
 const SHORTEST_ID = 20
 const WORDS = /^[a-z_$-]{1,64}$/i
@@ -72,13 +74,20 @@ export function layoutOf(node: object, mostChildren: number, measurement: Measur
     const children = [...Set.prototype.values.call(node)]
     return layoutOfList(sizeOfTable(children.length, 20), children)
   }
-  const keys = Reflect.ownKeys(node)
+  const keys = ownKeysOf(node)
   const header = node instanceof Error ? 400 : node instanceof Date ? 112 : 24
   return {
     size: header + sizeOfProperties(node, keys, measurement) + externalBytesOf(node),
     childCount: keys.length,
     childAt: (index) => fieldOf(node, keys[index]!, measurement),
   }
+}
+
+/** Returns the same keys as `Reflect.ownKeys`, which takes over twice as long for an ordinary object. */
+function ownKeysOf(node: object): (string | symbol)[] {
+  const names = Object.getOwnPropertyNames(node)
+  const symbols = Object.getOwnPropertySymbols(node)
+  return symbols.length === 0 ? names : [...names, ...symbols]
 }
 
 function layoutOfList(size: number, children: readonly unknown[]): Layout {
@@ -139,8 +148,9 @@ function sizeOfTable(entries: number, bytesPerEntry: number): number {
 }
 
 /**
- * Returns the bytes that a blob, a shared buffer, or a URL holds outside its properties. They're recognized by their type tag,
- * because the global classes may be missing, or belong to another implementation, as in jsdom.
+ * Returns the bytes that a blob, a shared buffer, a URL, or a list of headers or parameters holds outside its
+ * properties. They're recognized by their type tag, because the global classes may be missing, or belong to another
+ * implementation, as in jsdom.
  */
 function externalBytesOf(node: {
   [Symbol.toStringTag]?: string
@@ -151,8 +161,15 @@ function externalBytesOf(node: {
   // Check first, because a `Proxy` may throw when a missing property is read.
   const type = Symbol.toStringTag in node && node[Symbol.toStringTag]
   if (type === 'URL') return URL_PARTS + sizeOfLeaf(node.href)
+  if (type === 'Headers' || type === 'URLSearchParams') return sizeOfPairs(node as Iterable<[string, string]>)
   const hasBytes = type === 'Blob' || type === 'File' || type === 'SharedArrayBuffer'
   return hasBytes ? Number(node.size ?? node.byteLength) || 0 : 0
+}
+
+function sizeOfPairs(pairs: Iterable<[string, string]>): number {
+  let size = 0
+  for (const [name, value] of pairs) size += PAIR + sizeOfString(name) + sizeOfString(value)
+  return size
 }
 
 const powerOfTwo = (atLeast: number): number => 2 ** Math.ceil(Math.log2(atLeast))
