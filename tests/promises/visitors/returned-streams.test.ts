@@ -1,7 +1,7 @@
 // @vitest-environment-options { "needsSqlite": true }
 /** A value that reading uses up never reaches two visitors. */
 import { Socket } from 'node:net'
-import { PassThrough, Readable } from 'node:stream'
+import { Duplex, PassThrough, Readable } from 'node:stream'
 import { setImmediate } from 'node:timers/promises'
 import { type Cache, type LoadContext, TTLCache } from '@mtaio/core'
 import { createCache } from '@mtaio/distributed'
@@ -9,11 +9,23 @@ import { CacheValueError } from '@mtaio/exceptions'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { BACKENDS } from '#kit/clients/backends.js'
 
+/** Like NestJS's class of the same name. */
+class StreamableFile {
+  stream = Readable.from(['page'])
+  getStream(): Readable {
+    return this.stream
+  }
+}
+
 const READ_ONCE: Record<string, () => unknown> = {
   response: () => new Response('page', { headers: { 'set-cookie': 'id=ada' } }),
   webStream: () => new Blob(['page']).stream(),
   nodeStream: () => Readable.from(['page']),
   transform: () => new PassThrough(),
+  // `got.stream(url)` is a duplex stream too.
+  request: () => new Duplex({ read() {} }),
+  file: () => new StreamableFile(),
+  sdkStream: () => ({ abort() {}, async *[Symbol.asyncIterator]() {} }),
   iterator: () => new Map().values(),
   generator: async function* () {},
   download: () => ({ ContentLength: 4, Body: Readable.from(['page']) }),
@@ -74,8 +86,10 @@ it('a TTLCache still holds clients, sockets, and data that only resembles a stre
   const anyMethod = new Proxy({}, { get: (_, name) => (name === 'then' ? undefined : () => {}) })
   const page = Object.assign([1], { next: 'cursor' })
   const held = [new Socket(), { socket: new Socket() }, new Client(), lazy, anyMethod, page, { bodyUsed: false }]
+  const logger = Object.assign(new PassThrough({ objectMode: true }), { log() {} })
+  const selection: object = { next: () => selection, [Symbol.iterator]: () => ['link'].values() }
   const cache = new TTLCache()
-  for (const [index, value] of held.entries()) {
+  for (const [index, value] of [...held, logger, { logger }, selection, { selection }].entries()) {
     await cache.getOrSet(`${index}`, () => value)
     expect((await cache.get(`${index}`)) === value).toBe(true)
   }

@@ -1,34 +1,63 @@
 /** Recognizes loaded values that reading uses up, so that they can be neither cached nor shared between callers. */
 
 /**
- * Whether a value is a `Response`, an unread stream, or an iterator. A plain object that holds a stream or iterator
- * counts too, as S3's responses do. Other instances aren't searched, because a client may hold a stream of its own.
+ * - `standard`: an iterator, a Node.js or web stream, or a `Response`.
+ * - `sdk`: an SDK's stream, such as OpenAI's. Other async iterables may replay their items, so they don't count.
+ * - `runner`: an SDK's runner that's still receiving its reply. It collects the reply, so methods such as
+ *   `finalContent()` work on hits, but its events aren't repeated.
  */
+type StreamKind = 'standard' | 'sdk' | 'runner'
+
 export function isReadOnce(value: unknown): boolean {
-  if (!isObject(value)) return false
-  if (('bodyUsed' in value && 'arrayBuffer' in value) || isUnreadStream(value)) return true
-  const prototype: object | null = Object.getPrototypeOf(value)
-  if (prototype !== null && Object.getPrototypeOf(prototype) !== null) return false
-  // Read the descriptors, because a getter may open a connection or throw.
-  return Object.keys(value).some((name) => isUnreadStream(Object.getOwnPropertyDescriptor(value, name)?.value))
+  const kind = streamIn(value)
+  return kind === 'standard' || kind === 'sdk'
+}
+
+/** Returns the kind of unread stream that a value is, or holds, as S3's responses do. */
+function streamIn(value: unknown): StreamKind | undefined {
+  if (!isObject(value)) return undefined
+  if ('bodyUsed' in value && 'arrayBuffer' in value) return 'standard'
+  let kind = kindOf(value)
+  // Look only inside plain objects and NestJS's `StreamableFile`, because a client may hold a stream of its own.
+  if (!isPlain(value) && !hasMethod(value, 'getStream')) return kind
+  for (const name of Object.keys(value)) {
+    // A runner can be cached, so keep looking for a stream that can't.
+    if (kind !== undefined && kind !== 'runner') break
+    // Read the descriptor, because a getter may open a connection or throw.
+    kind = kindOf(Object.getOwnPropertyDescriptor(value, name)?.value) ?? kind
+  }
+  return kind
 }
 
 /** It uses `in`, because a client may be a proxy that has a method for every name. */
-function isUnreadStream(value: unknown): boolean {
-  if (!isObject(value)) return false
+function kindOf(value: unknown): StreamKind | undefined {
+  if (!isObject(value)) return undefined
   if (!(Symbol.asyncIterator in value))
-    return hasMethod(value, 'getReader') || (Symbol.iterator in value && hasMethod(value, 'next'))
+    return hasMethod(value, 'getReader') || isIterator(value) ? 'standard' : undefined
   // HTTP clients return a consumed stream alongside its contents.
-  if ('readable' in value && value.readable === false) return false
-  // A duplex stream is a connection, unless it only transforms its input, as gzip does.
-  if ('write' in value) return '_transform' in value
-  // An SDK's stream has `toReadableStream`. One with `ended` collects its reply, so it can be asked for it again.
-  const isOfSdk = 'toReadableStream' in value && !('ended' in value)
-  return isOfSdk || ['getReader', 'read', 'next'].some((name) => hasMethod(value, name))
+  if ('readable' in value && value.readable === false) return undefined
+  // Sockets and winston's loggers are streams too, but they're meant to be shared.
+  if ('write' in value && (hasMethod(value, 'unref') || hasMethod(value, 'log'))) return undefined
+  if (['getReader', 'read', 'next'].some((name) => hasMethod(value, name))) return 'standard'
+  if (!('toReadableStream' in value || 'abort' in value)) return undefined
+  if (!('ended' in value)) return 'sdk'
+  return value.ended ? undefined : 'runner'
 }
 
-function hasMethod(value: object, name: string): boolean {
-  return name in value && typeof (value as Record<string, unknown>)[name] === 'function'
+/** A collection can have a `next` method too, as a page or a Cheerio selection does, but it isn't its own iterator. */
+function isIterator(value: object): boolean {
+  if (!hasMethod(value, 'next') || !hasMethod(value, Symbol.iterator)) return false
+  return (value as Iterable<unknown>)[Symbol.iterator]() === value
+}
+
+function hasMethod(value: object, name: PropertyKey): boolean {
+  return name in value && typeof (value as Record<PropertyKey, unknown>)[name] === 'function'
+}
+
+/** Also accepts an object from another realm, or without a prototype. */
+function isPlain(value: object): boolean {
+  const prototype: object | null = Object.getPrototypeOf(value)
+  return prototype === null || Object.getPrototypeOf(prototype) === null
 }
 
 function isObject(value: unknown): value is object {
