@@ -4,6 +4,7 @@ import { Socket } from 'node:net'
 import { Duplex, PassThrough, Readable } from 'node:stream'
 import { setImmediate } from 'node:timers/promises'
 import { type Cache, type LoadContext, TTLCache } from '@mtaio/core'
+import { memoize } from '@mtaio/decorators'
 import { createCache } from '@mtaio/distributed'
 import { CacheValueError } from '@mtaio/exceptions'
 import { describe, expect, it, onTestFinished } from 'vitest'
@@ -92,5 +93,6 @@ it('a TTLCache still holds clients, sockets, and data that only resembles a stre
   for (const [index, value] of [...held, logger, { logger }, selection, { selection }].entries()) {
     await cache.getOrSet(`${index}`, () => value)
     expect((await cache.get(`${index}`)) === value).toBe(true)
+    expect((await memoize(new TTLCache(), async () => value)()) === value).toBe(true)
   }
 })

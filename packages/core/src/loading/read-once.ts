@@ -14,7 +14,7 @@ export function isReadOnce(value: unknown): boolean {
 }
 
 /** Returns the kind of unread stream that a value is, or holds, as S3's responses do. */
-function streamIn(value: unknown): StreamKind | undefined {
+export function streamIn(value: unknown): StreamKind | undefined {
   if (!isObject(value)) return undefined
   if ('bodyUsed' in value && 'arrayBuffer' in value) return 'standard'
   let kind = kindOf(value)

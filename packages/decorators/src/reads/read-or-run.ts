@@ -7,6 +7,7 @@ import {
   parseValue,
   quoted,
   scopes,
+  streamIn,
   tagOfKey,
   tagsOf,
   tagsOfPart,
@@ -19,7 +20,6 @@ import { signalsOf, withSignal } from '../keys/call.js'
 import { nameOf, throwWithoutArguments } from '../messages.js'
 import { addReader, isPlain } from '../names/readers.js'
 import { type Decorated, kindOfArgument } from '../wrapper/decorated.js'
-import { streamIn } from '../wrapper/read-once.js'
 import { resultTagsOf, tagsFor } from '../wrapper/tags.js'
 import { isChanged, ownChangesIn } from '../writes/running-writes.js'
 import type { Outcome, PinnedCall } from './pinned-call.js'

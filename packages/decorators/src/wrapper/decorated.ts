@@ -8,6 +8,7 @@ import {
   isSyncApi,
   type MaybePromise,
   quoted,
+  streamIn,
   warn,
 } from '@mtaio/core/engine'
 import { CacheConfigError, CacheKeyError, CacheValueError } from '@mtaio/exceptions'
@@ -23,7 +24,6 @@ import { ClassMarks } from '../names/marks.js'
 import { hasMemberBefore } from '../names/members.js'
 import { type Owner, Owners } from '../names/owners.js'
 import type { AnyFunction, CallOptions } from '../types.js'
-import { streamIn } from './read-once.js'
 import { callWithoutThis } from './without-this.js'
 
 /** Where a decorated method or getter is declared. */
