@@ -9,13 +9,20 @@ export interface SharingDirectives {
   's-maxage'?: number
 }
 
-/** Matches the names of headers that identify a user. A false match only lowers the hit rate. */
-const CREDENTIAL = /auth|cookie|credential|jwt|key|passw|secret|session|signature|token/i
+/** Matches the names of headers that prove who is calling. A false match only lowers the hit rate. */
+const SECRET = /auth|cert|cookie|credential|jwt|key|passw|secret|session|signature|token/i
+/** Matches the names of headers that say who a call is for. A gateway or service sends one secret for all its users. */
+const IDENTITY =
+  /account|behalf|client-?id|customer|email|identity|org|principal|project|role|tenant|user(?!-?agent)|workspace/i
 
 /** Returns a string that's the same for two requests only if they have the same credentials. */
 export function credentialsOf(headers: RequestHeaders = {}): string {
-  const names = Object.keys(headers).filter((name) => CREDENTIAL.test(name) && headers[name] != null)
+  const names = Object.keys(headers).filter((name) => isCredential(name) && headers[name] != null)
   return JSON.stringify(names.sort().map((name) => [name, headers[name]]))
+}
+
+function isCredential(name: string): boolean {
+  return SECRET.test(name) || IDENTITY.test(name)
 }
 
 /** Returns whether the origin allows a response to be reused for other credentials (RFC 9111, section 3.5). */
