@@ -1,8 +1,9 @@
 /**
- * The misses of one `WebCache` handle that no `put` has followed yet.
+ * The misses that no `put` has followed yet. Each `WebCache` handle has a list, and so does its storage, for a `put`
+ * whose request missed on another handle or in `caches.match`.
  *
  * The Cache API doesn't say which miss a `put` belongs to. That's no problem for a handle that serves one request, as
- * in Hono. On a shared handle, several requests can miss the same URL, and some never call `put`. Each miss that
+ * in Hono. In a shared list, several requests can miss the same URL, and some never call `put`. Each miss that
  * predates a deletion is therefore blamed for the URL's next `put`, which is discarded. If that was the wrong one, the
  * outdated response may be stored later. So each `put` is also paired with the newest miss, which leaves the blamed
  * miss for the last `put`, and that one removes whatever is stored.
@@ -23,7 +24,7 @@ export interface Miss {
   isBlamed: boolean
 }
 
-/** Bounds the memory of a handle whose misses aren't followed by a `put`. The oldest miss is forgotten first. */
+/** Bounds the memory of a list whose misses aren't followed by a `put`. The oldest miss is forgotten first. */
 const MAX_MISSES = 1000
 
 export function missOf(key: string, deletions: Deletions): Miss {
@@ -36,6 +37,10 @@ export class PendingMisses {
 
   add(miss: Miss): void {
     if (this.#misses.push(miss) > MAX_MISSES) this.#misses.shift()
+  }
+
+  remove(miss: Miss): void {
+    this.#misses = this.#misses.filter((other) => other !== miss)
   }
 
   /** Removes and returns the URL's newest miss. */
