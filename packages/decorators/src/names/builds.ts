@@ -42,10 +42,7 @@ export class Build {
 
   /** Returns a digest of the class and its build, or `undefined` if its source isn't in the scripts. */
   digestOf(type: object): string | undefined {
-    return this.#read(sourceOf(type))
-  }
-
-  #read(source: string): string | undefined {
+    const source = sourceOf(type)
     const [files, crypto] = [nodeModule('node:fs'), nodeModule('node:crypto')]
     if (files === undefined || crypto === undefined) return undefined
     try {

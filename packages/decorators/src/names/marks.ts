@@ -25,11 +25,11 @@ export class ClassMarks {
   readonly #build = new Build()
   readonly #marks = new WeakMap<object, string>()
   readonly #taken = new Set<string>()
-  readonly #namesakes = new WeakSet<object>()
+  readonly #portableMarks = new WeakMap<object, string>()
 
   /** Returns a class's mark. Other processes give it the same one, unless its name is missing, taken, or unreliable. */
   of(type: object): string {
-    return this.#marks.get(type) ?? this.#assign(type, this.#portableMarkOf(type))
+    return this.#marks.get(type) ?? this.#assign(type, this.#derive(type))
   }
 
   /** Returns the mark of an argument's class. */
@@ -41,25 +41,26 @@ export class ClassMarks {
     return '$isDayjsObject' in instance ? this.#assign(type, `@${shortDigest(sourceOf(type))};`) : this.of(type)
   }
 
-  /** Whether an earlier class had this one's name. Another process may have seen the two in the opposite order. */
-  isNamesake(type: object): boolean {
-    return this.#namesakes.has(type)
+  /** Returns the mark that a class gets in a process that hasn't seen another with its name. Call `of` first. */
+  portableMarkOf(type: object): string | undefined {
+    return this.#portableMarks.get(type)
   }
 
-  #portableMarkOf(type: object): string | undefined {
+  #derive(type: object): string | undefined {
     const name = classNameOf(type)
     if (name === '') return undefined
     if (!hasMinifiedName(type)) return `@${JSON.stringify(name)}`
     const digest = this.#build.digestOf(type)
-    return digest && `@${digest};`
+    // A bundler turns empty subclasses into the same text, `class extends t{}`, so only their names differ.
+    return digest && `@${name}.${digest};`
   }
 
   #assign(type: object, portable: string | undefined): string {
-    let mark = portable ?? uniqueMark()
-    if (this.#taken.has(mark)) {
-      this.#namesakes.add(type)
-      mark = uniqueMark()
-    } else if (portable !== undefined) this.#taken.add(portable)
+    const mark = portable === undefined || this.#taken.has(portable) ? uniqueMark() : portable
+    if (portable !== undefined) {
+      this.#taken.add(portable)
+      this.#portableMarks.set(type, portable)
+    }
     this.#marks.set(type, mark)
     return mark
   }

@@ -38,8 +38,10 @@ export interface Owner {
   /** The fingerprints of the most common calls, whose only argument is a string or a number. */
   readonly ofString: string
   readonly ofNumber: string
-  /** The name of the caller's class, if only the order of calls tells it from another class with that name. */
-  readonly ambiguousName: string | undefined
+  /** The caller's subclass, if other processes identify it by its name, which another class may have too. */
+  readonly subclass: { readonly name: string; readonly portableMark: string } | undefined
+  /** The other memoized methods of the caller's class that could have this one's keys. */
+  readonly rivals: readonly Subject[]
   /**
    * Whether this member has no decorated override and no outer cache decorator. If so, calls can skip the
    * `isPartOfAnother` check.
@@ -92,7 +94,7 @@ export class Owners {
     if (member !== undefined) declareIn(subject, self)
     const namespace = options.namespace ?? defaultNamespaceOf(subject)
     let mark = ''
-    let ambiguousName: string | undefined
+    let subclass: Owner['subclass']
     if (options.namespace === undefined) {
       this.#functionMark ??= uniqueMark()
       mark = this.#functionMark
@@ -101,7 +103,8 @@ export class Owners {
     else {
       const type = subclassOf(subject, self)
       if (type !== undefined) mark += this.#classes.of(type)
-      if (type !== undefined && this.#classes.isNamesake(type) && !options.keyThis) ambiguousName = classNameOf(type)
+      const portableMark = type && this.#classes.portableMarkOf(type)
+      if (type && portableMark) subclass = { name: classNameOf(type), portableMark }
     }
     const isOutermost = member === undefined || !hasMemberBefore(subject, self, (other) => other.member === member)
     const hasResultTags = options.resultTags !== undefined
@@ -109,8 +112,21 @@ export class Owners {
       fingerprintOf(mark, hasResultTags),
       fingerprintOf(mark + NUMBER_SIGNATURE, hasResultTags),
     ]
-    return { namespace, prefix: `${namespace}:`, mark, ofString, ofNumber, ambiguousName, isOutermost, declarations }
+    const rivals = rivalsOf(subject, self)
+    return { namespace, prefix: `${namespace}:`, mark, ofString, ofNumber, subclass, rivals, isOutermost, declarations }
   }
+}
+
+/** A method with a `key` isn't a rival, because the `key` can tell its calls apart. */
+function rivalsOf({ member, options }: Subject, self: unknown): Subject[] {
+  if (member === undefined || options.namespace === undefined || options.key !== undefined) return []
+  return membersAt(self).filter(
+    (other) =>
+      other.keepsResults &&
+      other.member !== member &&
+      other.options.namespace === options.namespace &&
+      other.options.key === undefined,
+  )
 }
 
 function markOfInstance(instance: object): string {

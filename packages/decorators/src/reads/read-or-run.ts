@@ -5,7 +5,6 @@ import {
   isPromise,
   PASSED_OVER,
   parseValue,
-  quoted,
   scopes,
   streamIn,
   tagOfKey,
@@ -13,12 +12,12 @@ import {
   tagsOfPart,
   UNMARKED,
 } from '@mtaio/core/engine'
-import { CacheConfigError } from '@mtaio/exceptions'
 import { type Changes, isInTransaction, removeChanged } from '../invalidation/changes.js'
 import { exactKeyOf, fingerprintOf, isConflict } from '../keys/address.js'
 import { signalsOf, withSignal } from '../keys/call.js'
-import { nameOf, throwWithoutArguments } from '../messages.js'
-import { addReader, isPlain } from '../names/readers.js'
+import { throwWithoutArguments } from '../messages.js'
+import { refuseClashes } from '../names/clashes.js'
+import { addReader } from '../names/readers.js'
 import { type Decorated, kindOfArgument } from '../wrapper/decorated.js'
 import { resultTagsOf, tagsFor } from '../wrapper/tags.js'
 import { isChanged, ownChangesIn } from '../writes/running-writes.js'
@@ -94,8 +93,14 @@ export function followResult(cache: Cache, key: string): void {
  * `getOrSet`, which handles database transactions, hooks, and `verifyHits`.
  */
 export function readOrRun(pinned: PinnedCall, loading: GetOrSetOptions | undefined): Promise<unknown> {
+  const { decorated, cache, self, args, address } = pinned
+  // Don't leave these to the loader, because a process may only get hits on results that others have loaded.
+  refuseClashes(decorated, cache, self, address)
+  const kind = kindOfArgument(args[0], address.key)
+  if (kind !== undefined) decorated.argumentKinds.add(kind)
+
   if (loading?.force) return refresh(pinned, loading)
-  const changes = ownChangesIn(internalsOf(pinned.cache).namespace)
+  const changes = ownChangesIn(internalsOf(cache).namespace)
   return changes.length === 0 ? read(pinned, loading) : readInWrite(pinned, loading, changes)
 }
 
@@ -111,10 +116,14 @@ async function readInWrite(
 }
 
 function read(pinned: PinnedCall, loading: GetOrSetOptions | undefined): Promise<unknown> {
-  if (scopes.inheritsTags) followResult(pinned.cache, pinned.address.key)
-  const { decorated, address } = pinned
-  if (isLoadedByOuterCall(pinned)) decorated.conflicts.add(address)
-  return getOrLoad(pinned, loading, decorated.conflicts.has(address))
+  const { decorated, cache, address } = pinned
+  if (scopes.inheritsTags) followResult(cache, address.key)
+  if (isLoadedByOuterCall(pinned)) {
+    decorated.conflicts.add(address)
+    return getOrLoad(pinned, loading, true)
+  }
+  // Another process's `cachePut` stores under the plain key. An original can't be reloaded, so always look there first.
+  return getOrLoad(pinned, loading, decorated.conflicts.has(address) && !internalsOf(cache).isOriginal)
 }
 
 /**
@@ -175,7 +184,8 @@ function getOrLoad(
       return context.noStore()
     }
     try {
-      noteMiss(pinned)
+      // A method's default namespace isn't known before its first call, and the registry may have dropped any reader.
+      addReader(decorated, internalsOf(cache), decorated.owners.of(self).namespace)
       const invoke = (given: unknown[]): unknown =>
         decorated.load(self, signals.length === 0 ? given : withSignal(given, context.signal))
       const outcome = pinned.mayChange ? await pinned.run(invoke) : { result: await invoke(args), isForKey: true }
@@ -212,22 +222,6 @@ function getOrLoad(
     const pending = own ? own.result : decorated.original.apply(self, pinned.originalArguments())
     return parsed(schemaOf(decorated, cache), key, pending).catch(fail)
   }, fail)
-}
-
-/** Does the bookkeeping that hits can skip. */
-function noteMiss({ decorated, cache, self, args, address }: PinnedCall): void {
-  const internals = internalsOf(cache)
-  const { namespace, ambiguousName } = decorated.owners.of(self)
-  if (ambiguousName !== undefined && !isPlain(internals)) {
-    throw new CacheConfigError(
-      `two classes named ${quoted(ambiguousName)} have ${nameOf(decorated)}, and processes can't tell them apart: give ` +
-        'each a unique name, or identify them with `keyThis`, as in `keyThis: (self) => self.table`',
-    )
-  }
-  // A method's default namespace isn't known before its first call, and the registry may have dropped any reader.
-  addReader(decorated, internals, namespace)
-  const kind = kindOfArgument(args[0], address.key)
-  if (kind !== undefined) decorated.argumentKinds.add(kind)
 }
 
 function noteWithheld(key: string): void {
