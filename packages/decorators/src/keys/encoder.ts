@@ -266,7 +266,7 @@ function sortingOrderOf(texts: readonly string[]): number[] {
 }
 
 /** Whether an array has only its items: no subclass, holes, or extra properties. */
-function isBareArray(array: readonly unknown[]): boolean {
+export function isBareArray(array: readonly unknown[]): boolean {
   // Check the size before listing the keys, which allocates a string for each index.
   if (Object.hasOwn(array, MAX_VALUES)) throw tooLarge()
   if (!Array.isArray(Object.getPrototypeOf(array)) || Reflect.ownKeys(array).length !== array.length + 1) return false

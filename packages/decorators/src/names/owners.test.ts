@@ -99,3 +99,23 @@ it('keeps one untagged key per result until spellings conflict, and then both ge
   }
   expect(load).toHaveBeenCalledTimes(2)
 })
+
+it("doesn't let a miss replace the stale result of another spelling", async () => {
+  const load = vi.fn(async (id: string | number) => typeof id)
+  const cache = new TTLCache()
+  const find = memoize(cache, load, { namespace: 'find', staleIfError: '1h' })
+  await find(7)
+  await cache.expire(find.keyOf(7))
+  await find('7')
+  load.mockRejectedValue(new Error('down'))
+  expect(await find(7)).toBe('number')
+})
+
+it('tells how to invalidate a wrapped function whose `keyThis` needs an instance', async () => {
+  const keyThis = (self: { tenant: string }): string => self.tenant
+  const find = memoize(new TTLCache(), async (id: number) => id, { namespace: 'find', keyThis })
+  const service = { tenant: 'acme', find }
+  await service.find(7)
+  await expect(service.find.invalidate(7)).rejects.toThrow(/cachedMethod/)
+  expect(await cachedMethod(service, 'find').invalidate(7)).toBe(true)
+})

@@ -15,6 +15,7 @@ import { CacheConfigError, CacheKeyError, CacheValueError } from '@mtaio/excepti
 import { type Address, Conflicts } from '../keys/address.js'
 import { type Spelling, simpleKey, spellArguments, spellInstance } from '../keys/argument-key.js'
 import { countVisibleArguments, isArrayCallback, withoutSignals } from '../keys/call.js'
+import { isBareArray } from '../keys/encoder.js'
 import { lacksSource } from '../keys/function-source.js'
 import { isPlainObject } from '../keys/plain-objects.js'
 import { bypassesCache, HiddenStateError, TooLargeError } from '../keys/refusals.js'
@@ -51,7 +52,7 @@ export class Decorated {
   readonly #classes = new ClassMarks()
   readonly owners: Owners = new Owners(this, this.#classes)
   readonly conflicts: Conflicts = new Conflicts()
-  /** The kinds of first argument that its misses have had. They reveal a writer that needs a `key`. */
+  /** The kinds of first argument that its calls have had. They reveal a writer that needs a `key`. */
   readonly argumentKinds: Set<ArgumentKind> = new Set()
   readonly #visible: number
   /** Whether the key depends only on the arguments (no `key` or `keyThis`), and the function can read at least one. */
@@ -171,7 +172,11 @@ export class Decorated {
   }
 
   spell(identity: readonly unknown[]): Spelling {
-    return spellArguments(identity, this.#classes)
+    const [own] = identity
+    // A `key` of `[tenant, id]` is spelled like the call `find(tenant, id)`, so that a `cachePut` in another process
+    // needn't know which of the two its reader has. A shorter list would be mistaken for a `key` that returns its item.
+    const isList = this.options.key !== undefined && identity.length === 1 && Array.isArray(own) && own.length > 1
+    return spellArguments(isList && isBareArray(own) ? own : identity, this.#classes)
   }
 
   /**
@@ -202,7 +207,17 @@ export class Decorated {
   instanceOf(self: unknown): Spelling {
     const { keyThis } = this.options
     if (!keyThis) return NO_INSTANCE
-    const identity = keyThis.call(self, self)
+    let identity: unknown
+    try {
+      identity = keyThis.call(self, self)
+    } catch (cause) {
+      if (self !== undefined || !(cause instanceof TypeError) || keyThis.length === 0) throw cause
+      throw new CacheConfigError(
+        `\`keyThis\` of ${nameOf(this)} needs an instance: call it as a method, and invalidate it with ` +
+          "cachedMethod(instance, 'name').invalidate(…)",
+        { cause },
+      )
+    }
     // Spell it first, which rejects a circular structure.
     const spelling = spellInstance(identity, this.#classes)
     if (!holdsUndefined(identity)) return spelling

@@ -9,7 +9,7 @@ import type { Decorated } from '../wrapper/decorated.js'
 import { tagsFor } from '../wrapper/tags.js'
 import { put } from './put.js'
 import { runWrite } from './running-writes.js'
-import { checkWriter, keysOf, targetOf } from './target.js'
+import { checkedTarget, checkWriter, keysOf, targetOf } from './target.js'
 
 /**
  * Options for {@link cachePut}. `namespace` and `key` must match those of the memoized function that reads the
@@ -122,10 +122,9 @@ export function cacheEvict(source: CacheSource<any, any>, options: CacheEvictOpt
 
 async function evict(writer: Decorated, self: unknown, args: unknown[]): Promise<unknown> {
   const { namespace, tags, all } = writer.options as Decorated['options'] & CacheEvictOptions
-  const target = namespace === undefined ? undefined : targetOf(writer, self)
+  const target = namespace === undefined ? undefined : checkedTarget(targetOf(writer, self), args)
   const cache = target?.cache ?? writer.cacheOf(self)
   // Compute the keys and tags first, because the function may mutate its arguments.
-  if (target) checkWriter(writer, target.readers, args)
   const changes: Changes = {
     keys: target && !all ? keysOf(target, args) : [],
     prefix: target && all ? target.prefix + writer.instanceOf(self).plain : undefined,

@@ -13,14 +13,11 @@ import { nameOf, throwWithoutArguments } from '../messages.js'
 import type { Decorated } from '../wrapper/decorated.js'
 import { putOptionsOf } from './put-options.js'
 import { runWrite } from './running-writes.js'
-import { checkWriter, keysOf, type Target, targetOf, UNKNOWN_INSTANCE } from './target.js'
+import { checkedTarget, keysOf, type Target, targetOf, UNKNOWN_INSTANCE } from './target.js'
 
 export async function put(writer: Decorated, self: unknown, args: unknown[]): Promise<unknown> {
-  const target = targetOf(writer, self)
+  const target = checkedTarget(targetOf(writer, self), args)
   const { cache, internals } = target
-  checkWriter(writer, target.readers, args)
-  // An invalid `keyThis` must fail before the write, unlike a `key` that needs the ID that the function assigns.
-  writer.instanceOf(self)
   const obstacle = obstacleTo(target)
   if (internals.isOriginal && obstacle !== undefined) throw cannotStore(writer, obstacle)
   const keyNow = (): string | undefined => writer.keyIfAny(self, args, target.prefix)

@@ -5,6 +5,7 @@ import { CacheConfigError, CacheKeyError } from '@mtaio/exceptions'
 import { countVisibleArguments, unwrapped, withoutSignals } from '../keys/call.js'
 import { WAY_OUT } from '../keys/refusals.js'
 import { nameOf } from '../messages.js'
+import { hasMinifiedName } from '../names/builds.js'
 import { classNameOf } from '../names/marks.js'
 import { membersAt } from '../names/members.js'
 import { callbackReadersOf, type KnownReader, readersIn } from '../names/readers.js'
@@ -49,7 +50,56 @@ export function targetOf(writer: Decorated, self: unknown): Target {
   const others = [...uncalled, ...registered]
     .filter(({ reader }) => !members.some((member) => member.reader === reader))
     .map((known) => ({ ...known, self: UNKNOWN_INSTANCE }))
-  return { writer, self, cache, internals, prefix: `${namespace}:`, readers: [...others, ...members.reverse()] }
+  const readers = [...others, ...members.reverse()]
+  if (readers.length === 0) refuseMinifiedName(writer, self, namespace)
+  return { writer, self, cache, internals, prefix: `${namespace}:`, readers }
+}
+
+/** Refuses a writer that names its class's reader by default name, as `Users.find`, in a build that renamed the class. */
+function refuseMinifiedName(writer: Decorated, self: unknown, namespace: string): void {
+  if (self === undefined || self === null || callbackReadersOf(namespace).length > 0) return
+  const type = typeof self === 'function' ? self : Object.getPrototypeOf(self)?.constructor
+  if (typeof type !== 'function' || !hasMinifiedName(type)) return
+  const reader = [...membersAt<Decorated>(type), ...membersAt<Decorated>(type.prototype)].find(
+    ({ keepsResults, options, member }) =>
+      keepsResults && options.namespace === undefined && namespace.endsWith(`.${String(member)}`),
+  )
+  if (reader === undefined) return
+  throw new CacheConfigError(
+    `${nameOf(writer)} would miss the results of ${nameOf(reader)}, because the name of their class is minified: give ` +
+      `${nameOf(reader)} the option { namespace: ${quoted(namespace)} }`,
+  )
+}
+
+/**
+ * Checks a call to a writer, and drops the readers whose `keyThis` has another value, such as the closures that a
+ * factory has created for other tenants. Their tags and TTLs don't apply.
+ *
+ * @throws `CacheConfigError` if the writer's keys can't match its readers'.
+ */
+export function checkedTarget(target: Target, args: unknown[]): Target {
+  const { writer, self, cache, readers } = target
+  checkWriter(writer, readers, args)
+  if (coversAllInstances(writer)) return target
+  const own = writer.instanceOf(self).plain
+  const matching = readers.filter((each) => (attempt(() => each.reader.instanceOf(each.self).plain) ?? own) === own)
+  const ofInstance = readers.filter((each) => each.self === self && !each.reader.isPartOfAnother(self, cache))
+  if (ofInstance.length > 0 && !ofInstance.some((each) => matching.includes(each))) {
+    throw new CacheConfigError(
+      `${nameOf(writer)} would miss the results of ${nameOf(ofInstance[0]!.reader)}, because their \`keyThis\` values ` +
+        `differ: ${SAME_KEY_THIS}`,
+    )
+  }
+  return { ...target, readers: matching }
+}
+
+const SAME_KEY_THIS =
+  'give both the same one. If several instances read the same row, give the memoized function `tags`, and use ' +
+  'cacheEvict with only those `tags`'
+
+/** Without `keyThis`, `all` covers every instance's keys. */
+function coversAllInstances({ options }: Decorated): boolean {
+  return Boolean((options as { all?: boolean }).all) && !options.keyThis
 }
 
 /**
@@ -98,14 +148,10 @@ export function checkWriter(
   if (readers.length === 0) return
   const { namespace, key, keyThis, all } = writer.options as Decorated['options'] & { all?: boolean }
   const problem = `${nameOf(writer)} would miss the results in ${quoted(namespace)}`
-  // Without `keyThis`, `all` covers every instance's keys.
-  const coversAll = all && !keyThis
+  const coversAll = coversAllInstances(writer)
   const reachable = readers.filter(({ reader }) => coversAll || Boolean(reader.options.keyThis) === Boolean(keyThis))
   if (reachable.length === 0) {
-    throw new CacheConfigError(
-      `${problem}, because only one of the two functions has \`keyThis\`: give both the same one. If several ` +
-        'instances read the same row, give the memoized function `tags`, and use cacheEvict with only those `tags`',
-    )
+    throw new CacheConfigError(`${problem}, because only one of the two functions has \`keyThis\`: ${SAME_KEY_THIS}`)
   }
   if (all || key !== undefined || reachable.some((known) => takesSameArguments(writer, known, args))) return
   throw new CacheConfigError(
