@@ -24,18 +24,23 @@ function build(name: string, order: <V>(items: V[]) => V[]): Start {
   const roles = order(['Admin', 'Guest']).map((role) => `const ${role}Role = ['${role}']`)
   const queries = order(['Short', 'Long']).map((type) => `class ${type} { constructor(id) { this.id = id } }`)
   const source = `
-    module.exports = ({ withCache, cachePut, cacheEvict, cachedMethod, invalidateAll }, cache, db, reading, writing) => {
+    module.exports = ({ withCache, cachePut, cacheEvict, cachedMethod }, cache, db, { reading, writing, form = 'method' }) => {
       ${[...roles, ...queries].join('\n')}
       const describe = (query) => query instanceof Short ? 'short' : query instanceof Long ? 'long' :
         typeof query === 'object' ? Object.keys(query) + typeof query.id : typeof query
       const idOf = (query) => query.id ?? query
       const key = (query) => query
+      const asMethod = form === 'method' ? withCache(cache, reading) : () => undefined
+      const wrap = (options, fn) => withCache(cache, options)(fn)
       class Products {
         role = ['Base']
-        constructor(tenant) { this.tenant = tenant }
+        constructor(tenant) {
+          this.tenant = tenant
+          if (form === 'field') this.find = wrap(reading, async (query) => this.show(query))
+        }
         show(query) { return [this.tenant, this.role, describe(query), db.read(this.tenant, idOf(query))].join() }
-        @withCache(cache, reading) async find(query) { return this.show(query) }
-        @cacheEvict(cache, { ...writing, key }) async evict(query) { db.write(this.tenant, idOf(query)) }
+        @asMethod async find(query) { return this.show(query) }
+        @cacheEvict(cache, { key, ...writing }) async evict(query, reason) { db.write(this.tenant, idOf(query)) }
         @cachePut(cache, { ...writing, key }) async put(query) { db.write(this.tenant, idOf(query)); return this.find(query) }
         @cacheEvict(cache, { ...writing, key }) async fail(query) { db.write(this.tenant, idOf(query)); throw 'failed' }
         @cacheEvict(cache, { ...writing, all: true }) async all(query) { db.write(this.tenant, idOf(query)) }
@@ -48,6 +53,7 @@ function build(name: string, order: <V>(items: V[]) => V[]): Start {
         async invalidate(query) { db.write(this.tenant, idOf(query)); await cachedMethod(this, 'find').invalidate(query) }
         async refresh(query) { db.write(this.tenant, idOf(query)); return cachedMethod(this, 'find').refresh(query) }
       }
+      if (form === 'wrapped') Products.prototype.find = wrap(reading, async function (query) { return this.show(query) })
       ${subclasses.join('\n')}
       return { classes: [Products, Admin, Guest], Short, Long }
     }`
@@ -65,7 +71,13 @@ interface Application {
   readonly Short: new (id: unknown) => object
   readonly Long: new (id: unknown) => object
 }
-type Start = (library: object, cache: Cache, db: object, reading: object, writing: object) => Application
+/** The options of the reader and its writers. The reader is a decorated method, unless `form` says otherwise. */
+interface Program {
+  readonly reading: object
+  readonly writing: object
+  readonly form?: 'wrapped' | 'field'
+}
+type Start = (library: object, cache: Cache, db: object, program: Program) => Application
 
 const BUILDS = [build('api', (items) => items), build('worker', (items) => items.toReversed())]
 
@@ -115,7 +127,7 @@ const BACKENDS: Record<string, () => Cache[]> = {
 }
 
 /** Runs the steps, and returns the number of reads that got a hit. */
-async function run(caches: Cache[], reading: object, writing: object, program: readonly Step[]): Promise<number> {
+async function run(caches: Cache[], program: Program, calls: readonly Step[]): Promise<number> {
   const versions = new Map<string, number>()
   let [queries, hits] = [0, 0]
   const db = {
@@ -125,7 +137,7 @@ async function run(caches: Cache[], reading: object, writing: object, program: r
     },
     write: (tenant: string, id: unknown) => versions.set(`${tenant} ${id}`, db.read(tenant, id) + 1),
   }
-  const processes = caches.map((cache, index) => BUILDS[index]!(decorators, cache, db, reading, writing))
+  const processes = caches.map((cache, index) => BUILDS[index]!(decorators, cache, db, program))
   const services = new Map<string, Service>()
   const callOf = ({ process, type, tenant, id, spelling }: Step): [Service, unknown] => {
     const application = processes[process % processes.length]!
@@ -134,7 +146,7 @@ async function run(caches: Cache[], reading: object, writing: object, program: r
     const family = FAMILIES[id]!
     return [services.get(name)!, family[spelling % family.length]!(id, application)]
   }
-  for (const step of program) {
+  for (const step of calls) {
     const [service, query] = callOf(step)
     if (step.action === 'overlap') {
       // The older row is returned last.
@@ -153,29 +165,35 @@ async function run(caches: Cache[], reading: object, writing: object, program: r
   return hits
 }
 
-const PROGRAMS: Record<string, [reading: object, writing: object]> = {
-  'keyThis on both': [
-    { namespace, keyThis },
-    { namespace, keyThis },
-  ],
-  'no keyThis': [{ namespace }, { namespace }],
-  'keyThis only on the reader': [{ namespace, keyThis }, { namespace }],
-  'a misspelled keyThis': [
-    { namespace, keyThis: (self: { team?: string }) => [self.team] },
-    { namespace, keyThis },
-  ],
+const tenants = { namespace, keyThis }
+const PROGRAMS: Record<string, Program> = {
+  'keyThis on both': { reading: tenants, writing: tenants },
+  'no keyThis': { reading: { namespace }, writing: { namespace } },
+  'a wrapped function': { reading: tenants, writing: tenants, form: 'wrapped' },
+  'keyThis only on the reader': { reading: tenants, writing: { namespace } },
+  'another keyThis on the writer': { reading: tenants, writing: { namespace, keyThis: () => 'acme' } },
+  'a misspelled keyThis': {
+    reading: { namespace, keyThis: (self: { team?: string }) => [self.team] },
+    writing: tenants,
+  },
+  // Even a plain cache refuses this, because the writers can't name a minified class.
+  'no namespace': { reading: { keyThis }, writing: tenants },
+  'a writer that lacks a key': { reading: tenants, writing: { ...tenants, key: undefined } },
+  'a wrapped function without keyThis': { reading: { namespace }, writing: { namespace }, form: 'wrapped' },
+  'a field without keyThis': { reading: { namespace }, writing: { namespace }, form: 'field' },
 }
 
 it.each([
   ['TTLCache', 'keyThis on both'],
   ['TTLCache', 'no keyThis'],
   ['createCache', 'keyThis on both'],
+  ['createCache', 'a wrapped function'],
   ['SQLite', 'keyThis on both'],
 ])("on %s, with %s, every read equals the twin's, and repeated reads hit", async (backend, name) => {
   const property = fc.asyncProperty(steps, async (program) => {
     const caches = BACKENDS[backend]!()
     try {
-      await run(caches, ...PROGRAMS[name]!, program)
+      await run(caches, PROGRAMS[name]!, program)
     } finally {
       for (const cache of caches) await cache.close()
     }
@@ -184,7 +202,7 @@ it.each([
 
   const reads = fc.sample(steps, { numRuns: 1, seed: 7 })[0]!.map((step) => ({ ...step, action: 'find' }))
   const caches = BACKENDS[backend]!()
-  expect(await run(caches, ...PROGRAMS[name]!, [...reads, ...reads])).toBeGreaterThanOrEqual(reads.length)
+  expect(await run(caches, PROGRAMS[name]!, [...reads, ...reads])).toBeGreaterThanOrEqual(reads.length)
   for (const cache of caches) await cache.close()
 })
 
@@ -193,11 +211,16 @@ it.each([
   ['SQLite', 'no keyThis'],
   ...Object.keys(BACKENDS).flatMap((backend) => [
     [backend, 'keyThis only on the reader'],
+    [backend, 'another keyThis on the writer'],
     [backend, 'a misspelled keyThis'],
+    [backend, 'no namespace'],
+    [backend, 'a writer that lacks a key'],
+    [backend, 'a wrapped function without keyThis'],
+    [backend, 'a field without keyThis'],
   ]),
 ])('on %s, a program with %s is refused', async (backend, name) => {
   const caches = BACKENDS[backend!]!()
   const [program] = fc.sample(steps, { numRuns: 1, seed: 7 })
-  await expect(run(caches, ...PROGRAMS[name!]!, program!)).rejects.toThrow(CacheConfigError)
+  await expect(run(caches, PROGRAMS[name!]!, program!)).rejects.toThrow(CacheConfigError)
   for (const cache of caches) await cache.close()
 })
