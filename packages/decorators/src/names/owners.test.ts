@@ -119,3 +119,25 @@ it('tells how to invalidate a wrapped function whose `keyThis` needs an instance
   await expect(service.find.invalidate(7)).rejects.toThrow(/cachedMethod/)
   expect(await cachedMethod(service, 'find').invalidate(7)).toBe(true)
 })
+
+it('gives subclasses their own results of nameless functions that are installed as methods', async () => {
+  const cache = new TTLCache()
+  const options = { namespace: 'find', keyThis: null }
+  class Products {
+    declare find: (id: number) => Promise<string>
+    declare save: (id: number) => Promise<string>
+  }
+  class Admin extends Products {}
+  Products.prototype.find = memoize(
+    cache,
+    async function (this: object, _id: number) {
+      return this.constructor.name
+    },
+    options,
+  )
+  const put = decorators.cachePut(cache, { ...options, key: (id: number) => id })
+  Products.prototype.save = put(async (_id: number) => 'saved')
+  expect([await new Admin().find(7), await new Products().find(7)]).toEqual(['Admin', 'Products'])
+  await new Admin().save(7)
+  expect([await new Admin().find(7), await new Products().find(7)]).toEqual(['saved', 'Products'])
+})

@@ -9,6 +9,7 @@ import type { SetOptions, Transaction } from '@mtaio/core'
 import { CacheConfigError, CacheConnectionError, CacheTransactionError } from '@mtaio/exceptions'
 import { deletionsOf, isInTransaction, removeChanged } from '../invalidation/changes.js'
 import { type Address, fingerprintOf } from '../keys/address.js'
+import { isObject } from '../keys/snapshot.js'
 import { nameOf, throwWithoutArguments } from '../messages.js'
 import type { Decorated } from '../wrapper/decorated.js'
 import { putOptionsOf } from './put-options.js'
@@ -77,7 +78,7 @@ function addressOf({ writer, self, prefix, readers }: Target, args: unknown[]): 
   const spelling = (reader ?? writer).spell(isSpread ? identity : [identity])
   // If the reader is elsewhere, an inherited writer's result still belongs to its subclass.
   const isMember = last !== undefined && last.self !== UNKNOWN_INSTANCE
-  const ofWriter = (): string => (writer.isMethod ? writer.owners.of(self).mark : '')
+  const ofWriter = (): string => (writer.isMethod || isObject(self) ? writer.owners.of(self).mark : '')
   const mark = isMember ? last.reader.owners.of(last.self).mark : (reader?.owners.of(undefined).mark ?? '') + ofWriter()
   return writer.addressFrom({ prefix, mark }, self, spelling)
 }
