@@ -1,5 +1,5 @@
 /** Helpers for comparing a memoized library call with the uncached call, on each kind of backend. */
-import type { Cache } from '@mtaio/core'
+import { type Cache, TTLCache } from '@mtaio/core'
 import type { CreateCacheOptions } from '@mtaio/distributed'
 import { BACKENDS as ALL_BACKENDS, startBackend } from '#kit/clients/every-backend.js'
 
@@ -11,7 +11,7 @@ export async function openBackend(
   backend: string,
   options: CreateCacheOptions = {},
 ): Promise<{ cache: Cache; errors: string[] }> {
-  const cache = (await startBackend(backend, options))()
+  const cache: Cache = backend === 'a TTLCache' ? new TTLCache() : (await startBackend(backend, options))()
   const errors: string[] = []
   cache.on('error', (error) => void errors.push((error as Error).message))
   return { cache, errors }

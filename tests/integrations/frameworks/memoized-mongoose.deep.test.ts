@@ -59,8 +59,7 @@ const { classes } = await runRecipe(blockWith('values.md', 'mongoose.Types'), { 
 const namesOf = (rows: Row[]): string[] => rows.map(({ name }) => name)
 
 describe.each(BACKENDS)('Mongoose on %s', (backend) => {
-  // With `classes`, an in-memory cache would serialize too. The recipe's tests cover that case.
-  const open = () => openBackend(backend, backend === 'memory' ? {} : { classes })
+  const open = () => openBackend(backend, { classes })
 
   it('queries once per ObjectId, and returns the same lean rows as the uncached query', async () => {
     const { cache, errors } = await open()
@@ -76,14 +75,14 @@ describe.each(BACKENDS)('Mongoose on %s', (backend) => {
     expect(errors).toEqual([])
   })
 
-  it('returns hydrated documents to every caller, but caches them only in memory', async () => {
+  it('returns hydrated documents to every caller, but caches none', async () => {
     const { cache } = await open()
     const findUser = memoize(cache, async (name: string) => User.find({ name }), { namespace: 'findUser' })
     for (const [user] of await missJoinAndHit(() => findUser('Ada'))) {
       expect(user).toBeInstanceOf(User)
       expect(user.toObject()).toEqual(ROWS[0])
     }
-    expect(find).toHaveBeenCalledTimes(backend === 'memory' ? 1 : 2)
+    expect(find).toHaveBeenCalledTimes(2)
   })
 
   describe('with a sort object as an argument', () => {

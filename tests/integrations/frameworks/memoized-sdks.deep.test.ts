@@ -71,7 +71,7 @@ const PLAIN_CALLS: Record<string, (prompt: string) => Promise<unknown>> = {
   "an axios response's data": async (city) => (await getWithAxios(city)).data,
 }
 
-/** Calls that return a library's own object, which only an in-memory cache can store, and how callers read it. */
+/** Calls that return a library's own object, which only a `TTLCache` can store, and how callers read it. */
 const INSTANCE_CALLS: Record<string, { call(prompt: string): unknown; read(result: any): unknown }> = {
   'a generateText result': {
     call: (prompt) => generateText({ model: model(), prompt }),
@@ -92,8 +92,8 @@ const INSTANCE_CALLS: Record<string, { call(prompt: string): unknown; read(resul
   'an axios response': { call: getWithAxios, read: (response) => response.data },
 }
 
-describe.each(BACKENDS)('memoize on %s', (backend) => {
-  const isInMemory = backend === 'memory'
+describe.each(['a TTLCache', ...BACKENDS])('memoize on %s', (backend) => {
+  const holdsReferences = backend === 'a TTLCache'
 
   it.each(Object.entries(PLAIN_CALLS))('gives four callers %s for the requests of one call', async (_, call) => {
     const { cache, errors } = await openBackend(backend)
@@ -107,16 +107,16 @@ describe.each(BACKENDS)('memoize on %s', (backend) => {
     expect([...errors, ...warnings]).toEqual([])
   })
 
-  const outcome = isInMemory ? 'caches it' : "reports that it can't be stored"
+  const outcome = holdsReferences ? 'caches it' : "reports that it can't be stored"
   it.each(Object.entries(INSTANCE_CALLS))(`gives four callers %s, and ${outcome}`, async (_, { call, read }) => {
     const { cache, errors } = await openBackend(backend)
     const cached = memoize(cache, async (prompt: string) => call(prompt), { namespace: 'call' })
     const expected = await read(await call('cats'))
     const requestsPerCall = api.requests.splice(0).length
     expect(await missJoinAndHit(async () => read(await cached('cats')))).toEqual(Array(4).fill(expected))
-    expect(api.requests).toHaveLength(requestsPerCall * (isInMemory ? 1 : 2))
-    expect(await cache.has(cached.keyOf('cats'))).toBe(isInMemory)
-    if (isInMemory) return
+    expect(api.requests).toHaveLength(requestsPerCall * (holdsReferences ? 1 : 2))
+    expect(await cache.has(cached.keyOf('cats'))).toBe(holdsReferences)
+    if (holdsReferences) return
     // `PLAIN_CALLS` follows this advice.
     expect(errors[0]).toContain('only the fields that you need')
     expect(errors.join()).not.toContain("codec: 'json'")
