@@ -93,6 +93,7 @@ const FAMILIES: ((id: number, application: Application) => unknown)[][] = [
   ],
   [
     (id) => ({ id, name: true, date: false, of: { a: 1, b: 2 } }),
+    (id) => ({ id, date: false, name: true, of: { a: 1, b: 2 } }),
     (id) => ({ id, date: false, name: true, of: { b: 2, a: '1' } }),
   ],
 ]
