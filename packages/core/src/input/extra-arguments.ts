@@ -91,6 +91,9 @@ export function refuseExtraArguments(prototype: object, api: 'sync' | 'async'): 
   for (const name of Object.keys(SIGNATURES) as MethodName[]) {
     const method = (prototype as Partial<Record<MethodName, Method>>)[name]
     if (method === undefined) continue
+    // This one checks its own arguments. A wrapper's stack frame would make recursive loaders overflow sooner, and push
+    // the caller out of stack traces, which show only ten frames by default.
+    if (api === 'sync' && name === 'getOrSet') continue
     const value = checking(name, method, api === 'async' && !IMMEDIATE.includes(name))
     Object.defineProperty(value, 'name', { value: name })
     Object.defineProperty(prototype, name, { value, writable: true, configurable: true })
