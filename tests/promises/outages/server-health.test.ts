@@ -108,7 +108,8 @@ it.each([
 it.each(['READONLY', 'NOREPLICAS', 'NOPERM', 'OOM'])('a server that rejects writes with %s stays up', (code) =>
   inScenario(ONE_SERVER, async ({ node, cache, events }) => {
     rejectCommands(node, /^EVAL/, `${code} no writes`)
-    await expect(cache.set('key', 'value')).rejects.toMatchObject({ code })
+    // The pauses between retries are random, so some calls' last retry would be sent just before the deadline.
+    for (let i = 0; i < 50; i++) await expect(cache.set(`key ${i}`, 'value')).rejects.toMatchObject({ code })
     expect(events.nodes).toEqual([])
   }),
 )
