@@ -63,6 +63,8 @@ interface Limits {
   mayReject?: string
   /** The growth on standalone replicas, if it's higher. */
   onReplicas?: Growth
+  /** How many runs among `FEW` clients to average, if one random retry can change their cost by a tenth. */
+  runs?: number
 }
 
 /** One client runs `prepare`, and then all others run `call`. */
@@ -75,7 +77,7 @@ const CALLS: [name: string, prepare: Step, call: Step, growth: Growth, limits?: 
   ['add', nothing, (c) => c.cache.add('key', c.value), FLAT],
   ['delete', set(), (c) => c.cache.delete('key'), RESENT],
   ['take', set(), (c) => c.cache.take('key'), [REWRITTEN[0], FLAT[1]]],
-  ['expire', load(STALE), (c) => c.cache.expire('key'), REWRITTEN],
+  ['expire', load(STALE), (c) => c.cache.expire('key'), REWRITTEN, { runs: 4 }],
   ['deleteByTag', set(TAGS), (c) => c.cache.deleteByTag('tag'), RESENT],
   ['expireByTag', load({ ...STALE, ...TAGS }), (c) => c.cache.expireByTag('tag'), RESENT],
   ['deleteByPrefix', set(), (c) => c.cache.deleteByPrefix('k'), RESENT],
@@ -115,8 +117,8 @@ function sizeOf(part: unknown): number {
 }
 
 /** Returns the average cost of a call, including its background work, and the codes of the calls that rejected. */
-function costOf(deployment: Deployment, prepare: Step, call: Step, clients: number) {
-  return inVirtualTime(deployment, async (testbed) => {
+function costOf(deployment: Deployment, prepare: Step, call: Step, clients: number, seed = 1) {
+  return inVirtualTime({ ...deployment, seed }, async (testbed) => {
     testbed.network.useLink({ roundTrip: 4, operationTimeout: 2000 })
     const open = () => testbed.client('client', { defaultTtl: '1h', ...deployment.settings }).cache
     const callers = Array.from({ length: clients + 1 }, (_, id): Caller => {
@@ -146,10 +148,22 @@ function costOf(deployment: Deployment, prepare: Step, call: Step, clients: numb
   })
 }
 
+/** Like `costOf` for `FEW` clients, but averages runs with different seeds. */
+async function costAmongFew(deployment: Deployment, prepare: Step, call: Step, runs: number) {
+  const total = { commands: 0, bytes: 0, errors: [] as string[] }
+  for (let seed = 1; seed <= runs; seed++) {
+    const { commands, bytes, errors } = await costOf(deployment, prepare, call, FEW, seed)
+    total.commands += commands
+    total.bytes += bytes
+    total.errors.push(...errors)
+  }
+  return { ...total, commands: total.commands / runs, bytes: total.bytes / runs }
+}
+
 describe.each([ONE_SERVER, ...deepRepeats(REDIS_CLUSTER, REPLICAS)])('simultaneous calls on $name', (deployment) => {
-  it.each(CALLS)('%s', async (_, prepare, call, growth, { mayReject, onReplicas = growth } = {}) => {
+  it.each(CALLS)('%s', async (_, prepare, call, growth, { mayReject, onReplicas = growth, runs = 1 } = {}) => {
     const [commands, bytes] = deployment === REPLICAS ? onReplicas : growth
-    const few = await costOf(deployment, prepare, call, FEW)
+    const few = await costAmongFew(deployment, prepare, call, runs)
     const many = await costOf(deployment, prepare, call, MANY)
     expect([...few.errors, ...many.errors.filter((code) => code !== mayReject)]).toEqual([])
     expect(many.errors.length, 'rejected calls').toBeLessThanOrEqual(MANY / 3)
