@@ -23,24 +23,8 @@ const ARGUMENTS = [
   ['a key that is replaced by its digest '.repeat(20)],
 ]
 
-/**
- * Without a `namespace`, a result's key depends on its function's source code. The recorder and the tests use different
- * compilers, so these functions are kept in a string that neither one rewrites.
- */
-const WITHOUT_NAMESPACE = `
-  async function findPost(id) { return next() }
-  class Users {
-    tenant = 'acme'
-    async find(id) { return next() }
-  }
-  return { findPost, Users }`
-
-/**
- * Calls memoized functions whose bodies return `prefix` and the number of the call.
- *
- * @param namespaces - The names that the recorded functions had by default. A shared cache now requires them.
- */
-async function callMemoized(cache: any, load: Load, prefix: string, namespaces: string[] = []): Promise<string[]> {
+/** Calls memoized functions whose bodies return `prefix` and the number of the call. */
+async function callMemoized(cache: any, load: Load, prefix: string): Promise<string[]> {
   const { withCache } = await load('@mtaio/decorators')
   const results: string[] = []
   const next = (): string => `${prefix} ${results.length}`
@@ -49,15 +33,29 @@ async function callMemoized(cache: any, load: Load, prefix: string, namespaces: 
   const byId = withCache(cache, { namespace: 'by-id', key: (user: { id: number }) => user.id, tags: () => ['users'] })(
     async (_user: unknown) => next(),
   )
-  const { findPost, Users } = new Function('next', WITHOUT_NAMESPACE)(next)
-  const named = withCache(cache, { namespace: namespaces[0] })(findPost)
+  // Recordings before 2.0 got the next two namespaces by default, from the functions' names.
+  const named = withCache(cache, { namespace: 'findPost' })(async (_id: string) => next())
+  class Users {
+    tenant = 'acme'
+    async find(_id: string): Promise<string> {
+      return next()
+    }
+  }
   const find = Object.getOwnPropertyDescriptor(Users.prototype, 'find')!
-  const decorate = withCache(cache, { namespace: namespaces[1], keyThis: (self: { tenant: string }) => self.tenant })
+  const decorate = withCache(cache, { namespace: 'Users.find', keyThis: (self: { tenant: string }) => self.tenant })
   Object.defineProperty(Users.prototype, 'find', decorate(Users.prototype, 'find', find) ?? find)
 
   for (const args of ARGUMENTS) results.push(await search(...args))
   for (const call of [() => byId({ id: 7 }), () => named('1'), () => new Users().find('7')]) results.push(await call())
   return results
+}
+
+/** Returns what `callMemoized` reads if `isHit` says which of its calls find a recorded result. */
+function resultsWithHits(isHit: (call: number) => boolean): string[] {
+  return Array.from(
+    { length: ARGUMENTS.length + 3 },
+    (_, call) => `${isHit(call) ? 'recorded' : 'computed again'} ${call}`,
+  )
 }
 
 /** Calls a memoized function that returns `name`, and is tagged by its result. */
@@ -180,12 +178,15 @@ export const CACHE_CASES: Record<string, StoredCase> = {
   },
   'memoized results': {
     write: async (cache, load) => void (await callMemoized(cache, load, 'recorded')),
-    read: (cache, load) => callMemoized(cache, load, 'computed again', ['findPost', 'Users.find']),
-    // Only calls whose arguments are all strings have kept their keys. The others are misses, never another call's result.
-    expected: Array.from(
-      { length: ARGUMENTS.length + 3 },
-      (_, call) => `${[0, 1, 2, 6].includes(call) ? 'recorded' : 'computed again'} ${call}`,
-    ),
+    read: (cache, load) => callMemoized(cache, load, 'computed again'),
+    expected: resultsWithHits(() => true),
+    expectedOfRelease(version) {
+      if (Number.parseInt(version, 10) >= 2) return undefined
+      // Only calls whose arguments are all strings have kept their keys. The others are misses, never another call's
+      // result. So are the last two from 1.1.0 on, which have a fingerprint of their function's source code.
+      const hits = ['0.2', '1.0.0'].includes(version) ? [0, 1, 2, 6, 8, 9] : [0, 1, 2, 6]
+      return resultsWithHits((call) => hits.includes(call))
+    },
   },
   'a memoized result with `resultTags`': {
     write: async (cache, load) => void (await findTagged(cache, load, 'recorded')),

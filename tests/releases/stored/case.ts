@@ -19,6 +19,13 @@ export interface StoredCase {
   read(cache: any, load: Load): Promise<unknown>
   /** What `read` returns. Part of it must be a stored value, so that a cache that misses everything fails. */
   expected: unknown
+  /** Returns what `read` returns instead for a release's recording, if some of its entries have become misses. */
+  expectedOfRelease?(version: string): unknown
+}
+
+/** Returns what the current code must read from a release's recording. */
+export function expectedFrom(version: string, { expected, expectedOfRelease }: StoredCase): unknown {
+  return expectedOfRelease?.(version) ?? expected
 }
 
 export const MAX_SERVERS = 3
