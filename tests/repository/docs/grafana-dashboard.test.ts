@@ -53,6 +53,8 @@ it.each(panels.map(({ title, targets }) => [title, targets] as const))(
 
 it('every exported metric appears in the Grafana dashboard', async () => {
   const shown = JSON.stringify(panels)
-  const missing = [...(await metricsOf()).keys()].filter((name) => !shown.includes(name.replace(/_sum$/, '_count')))
+  // A histogram is one metric with three series.
+  const names = [...(await metricsOf()).keys()].map((name) => name.replace(/_(sum|count)$/, '_bucket'))
+  const missing = names.filter((name) => !shown.includes(name))
   expect(missing).toEqual([])
 })
