@@ -12,7 +12,7 @@ import { dirname } from 'node:path'
 import { fs } from '../../builtins.js'
 import type { CacheFile } from './cache-file.js'
 import type { Database } from './database.js'
-import { freeBytesIn, sizeOf } from './file-system.js'
+import { fileSizeLimit, freeBytesIn, sizeOf } from './file-system.js'
 import { type Limits, limitsOf } from './limits.js'
 import { PAGE_BYTES } from './schema.js'
 
@@ -33,6 +33,8 @@ export class DiskShare {
   /** The effective limits: those derived from `maxBytes`, or lower ones if disk space is short. */
   limits: Limits
   #ceiling = { bytes: 0, until: 0 }
+  /** Waiting for this limit to fail a write is too late: if both files have reached it, no eviction can be committed. */
+  #fileSizeLimit: number | undefined
 
   constructor(
     private readonly file: CacheFile,
@@ -54,9 +56,11 @@ export class DiskShare {
     return freeBytesIn(dirname(this.file.realPath))
   }
 
-  /** The total space available to the cache: its current files plus free disk space, capped by any detected quota. */
+  /** The total space available to the cache: its current files plus free disk space, capped by any known limit. */
   get roomBytes(): number {
-    const room = this.fileBytes + this.logBytes + sizeOf(this.#reservePath) + this.freeBytes
+    this.#fileSizeLimit ??= fileSizeLimit()
+    const onDisk = this.fileBytes + this.logBytes + sizeOf(this.#reservePath) + this.freeBytes
+    const room = Math.min(onDisk, this.#fileSizeLimit)
     return this.now() < this.#ceiling.until ? Math.min(room, this.#ceiling.bytes) : room
   }
 
@@ -72,7 +76,7 @@ export class DiskShare {
   }
 
   /**
-   * Records that the file couldn't grow. If the disk has free space, the cause is a quota or file size limit. We can't
+   * Records that the file couldn't grow. If the disk has free space, the cause is a quota or a similar limit. We can't
    * query those, so the current size becomes the limit.
    */
   noteRefusedGrowth(): void {

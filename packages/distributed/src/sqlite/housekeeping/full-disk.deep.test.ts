@@ -1,8 +1,8 @@
 // @vitest-environment-options { "needsSqlite": true }
 /**
  * Runs a process on an 8 MiB disk: a tmpfs in its own mount namespace, which Linux lets any user create. If that isn't
- * allowed, a file size limit is used instead. SQLite can't distinguish that limit from a failing disk, so calls then
- * sometimes fail with `FILE_IO`.
+ * allowed, only a quota is tested, in the form of a file size limit that the cache can't look up. SQLite can't
+ * distinguish that from a failing disk, so calls then sometimes fail with `FILE_IO`.
  */
 import { spawnSync } from 'node:child_process'
 import { tmpdir } from 'node:os'
@@ -38,16 +38,22 @@ const PRELUDE = `
   const print = (facts) => console.log(JSON.stringify({ codes, ...facts }))
 `
 
-async function run(disk: 'tmpfs' | 'limit', code: string, kibibytes = 8192): Promise<Record<string, any>> {
+const HIDE_LIMIT = `
+  const { readFileSync } = fs
+  fs.readFileSync = (file, ...rest) => (file === '/proc/self/limits' ? '' : readFileSync(file, ...rest))
+`
+
+async function run(disk: 'tmpfs' | 'limit' | 'quota', code: string, kibibytes = 8192): Promise<Record<string, any>> {
   const path = tempPath()
   const command =
     disk === 'tmpfs'
       ? ['unshare', '-Urm', 'sh', '-c', `mount -t tmpfs -o size=${kibibytes}k tmpfs "$0" && exec "$@"`, dirname(path)]
       : ['bash', '-c', `ulimit -f ${kibibytes}; exec "$@"`, 'bash']
-  return JSON.parse(await start(path, PRELUDE + code, { command: [...command, process.execPath] }).ended)
+  const program = PRELUDE + (disk === 'quota' ? HIDE_LIMIT : '') + code
+  return JSON.parse(await start(path, program, { command: [...command, process.execPath] }).ended)
 }
 
-describe.each(canMount ? (['tmpfs', 'limit'] as const) : (['limit'] as const))('on a small disk (%s)', (disk) => {
+describe.each(canMount ? (['tmpfs', 'quota'] as const) : (['quota'] as const))('on a small disk (%s)', (disk) => {
   it('the cache evicts before reaching maxBytes, so writes, deletes, and clear keep working', async () => {
     const { codes, ...facts } = await run(
       disk,
@@ -117,6 +123,24 @@ describe.each(canMount ? (['tmpfs', 'limit'] as const) : (['limit'] as const))('
     expect(facts.bytes).toBe(2_000_000)
   })
 })
+
+it.runIf(process.platform === 'linux').each([1000, 3000])(
+  'under a file size limit of %i KiB, writes, deletes, and renewals keep working, and sessions survive',
+  async (kibibytes) => {
+    const facts = await run(
+      'limit',
+      `const cache = open()
+      const sessions = cache.namespace('sessions', { originals: true })
+      await write(sessions, 0, 10)
+      await write(cache, 0, 800)
+      await attempt(sessions.delete('k0'))
+      await attempt(sessions.touch('k1', '1d'))
+      print({ sessions: await count(sessions), last: await cache.has('k799') })`,
+      kibibytes,
+    )
+    expect(facts).toEqual({ codes: [], sessions: 9, last: true })
+  },
+)
 
 describe.runIf(canMount)('when the disk is full or nearly full', () => {
   it.each([50, 500])('reads and background maintenance keep all %i entries', async (entries) => {
