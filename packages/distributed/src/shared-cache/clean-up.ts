@@ -40,19 +40,22 @@ export function outdatesOldValue(kind: ChangeKind, call: Pick<StoreCall, 'isOrig
 /**
  * Deletes the stale values that a failed write left behind. Call this before sending any later write to these keys, or
  * it could delete the newer value. It never rejects, because the store queues failed deletions for retry.
+ *
+ * @param isRequested - Whether the operation that failed was itself a `delete`.
  */
 export async function deleteOldValues(
   store: StoreNamespace,
   keys: readonly string[],
   failed: StoreCall,
   error: unknown,
+  isRequested: boolean,
 ): Promise<void> {
   // Deleting a missing key normally writes a tombstone. That blocks the failed write if it arrives late, and stops
   // in-flight loads from caching stale data. But a server that rejected the write may be out of memory, so in that
   // case, delete only keys that exist.
   const ifPresent = error instanceof CacheConnectionError && outcomeOf(error) === 'refused'
   const call = cleanUpCall(failed)
-  await Promise.allSettled(keys.map(async (key) => store.remove(key, call, { ifPresent })))
+  await Promise.allSettled(keys.map(async (key) => store.remove(key, call, { ifPresent, isRequested })))
 }
 
 /**
