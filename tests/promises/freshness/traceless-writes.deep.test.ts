@@ -29,6 +29,17 @@ describe.runIf(requireRedis()).each(SINGLE_COPY_ON_REDIS)('on %s', (_, start) =>
     expect([...found.values()]).toEqual(['none', 'loaded', 'kept'])
   })
 
+  it("rejected sets in a namespace per user don't fill the server", async () => {
+    const { open, masters } = await start()
+    const writer = await open()
+    await writer.set('bystander', 'kept')
+    await Promise.all(masters.map(fillMemory))
+    for (let user = 0; user < 300; user++)
+      await expect(writer.namespace(`u${user}`).set('cart', 'v'.repeat(300))).rejects.toMatchObject({ code: 'OOM' })
+    const logs = await Promise.all(masters.map((master) => command(master, 'KEYS', 'mtaio#//prefixes*')))
+    expect(logs.flat()).toHaveLength(64)
+  })
+
   it("a load isn't stored after a set that was invalidated and swept", async () => {
     const { open, masters } = await start()
     const [loader, writer] = await Promise.all([open(), open()])

@@ -5,6 +5,7 @@
 import type { CacheError } from '@mtaio/exceptions'
 import { NO_TAGS } from '../format/envelope.js'
 import { type KeySpace, unusedKeyBeside } from '../format/keys.js'
+import { INVALIDATION_TTL } from '../format/marker.js'
 import { encodePrefix } from '../format/prefix-log.js'
 import { markerOperation, NO_MARKERS, Opcode } from '../format/script-arguments.js'
 import { NO_VERSION } from '../format/version.js'
@@ -12,6 +13,12 @@ import type { OperationContext } from '../per-server/operation-context.js'
 import type { Replica } from '../per-server/replica.js'
 import type { SendToMarkers } from '../per-server/slot-strategy.js'
 import type { ReplicaSet } from '../replicas/replica-set.js'
+
+/**
+ * A client logs rejected writes in at most this many namespaces per `INVALIDATION_TTL`. Each takes a log and a marker, so
+ * a namespace per user would otherwise keep the server full.
+ */
+const MAX_NAMESPACES = 64
 
 /** Stops the loads of all keys with a prefix on one server. Resolves to an error on failure. */
 export async function fenceLoadsOn(
@@ -27,17 +34,33 @@ export async function fenceLoadsOn(
 }
 
 /**
- * Stops the loads of one key on the cache's only server, along with those of longer keys that start with it. Unlike a
- * tombstone for each key, the log has a bounded size, so this suits a full server. Resolves to an error on failure.
+ * Stops the loads of single keys on the cache's only server, after it has rejected writes to them. Unlike a tombstone for
+ * each key, a namespace's log has a bounded size, so this suits a full server.
  */
-export async function fenceLoadsOfKey(
-  replicas: ReplicaSet,
-  space: KeySpace,
-  name: string,
-  call: OperationContext,
-): Promise<CacheError | undefined> {
-  const mark = await logPrefix(replicas.all[0]!, space, name, replicas.time.now() * 1000, call)
-  return typeof mark === 'function' ? mark(replicas.slotStrategy.spaceMarkersOf(space, space.keyOf(name)), call) : mark
+export class KeyFences {
+  /** The paths of the namespaces that have been logged in since `#since`. */
+  readonly #paths = new Set<string>()
+  #since = Number.NEGATIVE_INFINITY
+
+  constructor(private readonly replicas: ReplicaSet) {}
+
+  /** Also stops the loads of longer keys that start with this one. Resolves to an error on failure. */
+  async add(space: KeySpace, name: string, call: OperationContext): Promise<CacheError | undefined> {
+    const { all, time, slotStrategy } = this.replicas
+    if (!this.#admits(space.path)) return undefined
+    const mark = await logPrefix(all[0]!, space, name, time.now() * 1000, call)
+    return typeof mark === 'function' ? mark(slotStrategy.spaceMarkersOf(space, space.keyOf(name)), call) : mark
+  }
+
+  #admits(path: string): boolean {
+    const now = this.replicas.deps.clock.now()
+    if (now - this.#since >= INVALIDATION_TTL) {
+      this.#since = now
+      this.#paths.clear()
+    }
+    if (this.#paths.size < MAX_NAMESPACES) this.#paths.add(path)
+    return this.#paths.has(path)
+  }
 }
 
 /** Adds a prefix to the log, and returns a function that points a namespace's marker to the new item. */
