@@ -7,7 +7,7 @@
  *
  *   f64 sequence number (unused) | f64 startedAt | f64 until | u32 writer | u32 length | u32 hash | u8 isOver | padding
  */
-import { murmur3 } from './hash.js'
+import { murmur3 } from '../../store/hash.js'
 import type { KeySpace } from './keys.js'
 
 /** The script trims the log to a multiple of this size. */

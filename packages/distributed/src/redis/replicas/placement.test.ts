@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { finalise, murmur3 } from '../format/hash.js'
+import { finalise, murmur3 } from '../../store/hash.js'
 import { Placement, placementKey } from './placement.js'
 
 const KEYS = Array.from({ length: 100_000 }, (_, i) => `user:${i}`)

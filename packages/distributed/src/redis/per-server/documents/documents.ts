@@ -5,8 +5,8 @@
  * (`APPLY`). That script already compares versions, and stores tombstones even when the server is out of memory.
  */
 import type { CacheError } from '@mtaio/exceptions'
+import { murmur3 } from '../../../store/hash.js'
 import { DELETION, encodeRecord, hasVersion, STAMPS_AT, VERSION_AT } from '../../format/envelope.js'
-import { murmur3 } from '../../format/hash.js'
 import { KeySpace } from '../../format/keys.js'
 import { NO_MARKERS, Opcode } from '../../format/script-arguments.js'
 import { copyVersion, makeVersion, NO_VERSION, timeOf } from '../../format/version.js'

@@ -4,7 +4,7 @@
  *
  * A key's bit positions are derived from two hashes (Kirsch and Mitzenmacher, 2006).
  */
-import { murmur3 } from '../format/hash.js'
+import { murmur3 } from './hash.js'
 
 const BITS = 2 ** 25
 /** The number of bits set per key, chosen to minimize false positives at about three million keys. */
