@@ -85,6 +85,22 @@ it('refuses a wrapped function only if it reads `this`, even if it catches the e
   expect(await api.find()).toBe('row')
 })
 
+it('refuses a wrapped function that uses `this instanceof`, unless the answer is the same for all callers', async () => {
+  class Admins {}
+  async function roleOf(this: unknown): Promise<string> {
+    return this instanceof Admins ? 'admin' : 'user'
+  }
+  await expect(memoize(new TTLCache(), roleOf).call(new Admins())).rejects.toThrow(/needs `keyThis`/)
+  expect(await memoize(new TTLCache(), roleOf).call({})).toBe('user')
+
+  // Jest's mocks do this to detect `new`.
+  function mock(this: unknown): Promise<string> {
+    return Promise.resolve(this instanceof mock ? 'constructed' : 'called')
+  }
+  Object.assign(mock, { _isMockFunction: true })
+  expect(await memoize(new TTLCache(), mock).call(new Admins())).toBe('called')
+})
+
 it('keeps one untagged key per result until spellings conflict, and then both get hits', async () => {
   const cache = new TTLCache()
   const load = vi.fn(async (query: object) => Object.keys(query).join())

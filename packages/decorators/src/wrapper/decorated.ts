@@ -97,7 +97,7 @@ export class Decorated {
   /** Runs the function for a result that will be cached. */
   load(self: unknown, args: unknown[]): unknown {
     const isUnidentified = !this.isMethod && this.options.keyThis === undefined && isObject(self)
-    return isUnidentified ? callWithoutThis(this, args) : this.original.apply(self, args)
+    return isUnidentified ? callWithoutThis(this, self, args) : this.original.apply(self, args)
   }
 
   addressOf(self: unknown, args: unknown[], owner: Place = this.owners.of(self)): Address {

@@ -3,10 +3,11 @@
  * `api.findUser()`, and its source doesn't reliably show whether it's used. So it gets one that throws when it's read.
  */
 import { CacheConfigError } from '@mtaio/exceptions'
+import { isPlainObject } from '../keys/plain-objects.js'
 import { nameOf } from '../messages.js'
 import type { Subject } from '../names/members.js'
 
-export async function callWithoutThis(subject: Subject, args: unknown[]): Promise<unknown> {
+export async function callWithoutThis(subject: Subject, self: object, args: unknown[]): Promise<unknown> {
   let refusal: CacheConfigError | undefined
   const refuse = (): never => {
     refusal ??= new CacheConfigError(
@@ -15,10 +16,16 @@ export async function callWithoutThis(subject: Subject, args: unknown[]): Promis
     )
     throw refusal
   }
-  const trap = new Proxy(
-    {},
-    { get: refuse, set: refuse, has: refuse, ownKeys: refuse, getOwnPropertyDescriptor: refuse },
-  )
+  const traps: ProxyHandler<object> = {
+    get: refuse,
+    set: refuse,
+    has: refuse,
+    ownKeys: refuse,
+    getOwnPropertyDescriptor: refuse,
+  }
+  // `instanceof` reads only the prototype. For a plain object, the proxy gives the right answer anyway.
+  if (!isPlainObject(self) && !isSpy(subject.original)) traps.getPrototypeOf = refuse
+  const trap = new Proxy({}, traps)
   try {
     const result = await subject.original.apply(trap, args)
     // The function may have caught the refusal, and returned a fallback that mustn't be cached.
@@ -29,4 +36,9 @@ export async function callWithoutThis(subject: Subject, args: unknown[]): Promis
     if (refusal !== undefined || isOfPrivateField) refuse()
     throw error
   }
+}
+
+/** Jest's and Sinon's spies use `this instanceof` on every call, just to find out whether it was made with `new`. */
+function isSpy(fn: object): boolean {
+  return '_isMockFunction' in fn || 'isSinonProxy' in fn
 }
