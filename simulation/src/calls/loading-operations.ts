@@ -185,7 +185,7 @@ function put(actor: Actor, step: Step): Promise<void> {
   // In an `originals` namespace, a failed call may therefore have been a write, which doesn't queue a delete.
   const possibleRemoval = { ...removal, isQueued: !isInOriginalsNamespace(step.namespace) }
   const changes = hasRow ? [write, possibleRemoval] : [removal]
-  const starts = changes.map((start) => ({ ...start, isOrdered: false, budgets: 5 }))
+  const starts = changes.map((start) => ({ ...start, isOrdered: false, budgets: 6 }))
   return client.record(starts, () => save(async (_id: string) => (hasRow ? value : undefined))(idOf(step)))
 }
 

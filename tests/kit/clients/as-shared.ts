@@ -6,11 +6,17 @@ import { INTERNALS, internalsOf } from '@mtaio/core/engine'
 export function asShared<T>(cache: Cache<T>, overrides: object = {}): Cache<T> {
   const proxy: Cache<T> = new Proxy(cache, {
     get(target, name) {
-      if (name === INTERNALS) return { ...internalsOf(target), kind: 'shared', asOriginals: () => proxy }
+      if (name === INTERNALS)
+        return { ...internalsOf(target), kind: 'shared', asOriginals: () => proxy, watchInvalidations }
       if (Object.hasOwn(overrides, name)) return Reflect.get(overrides, name)
       const member: unknown = Reflect.get(target, name)
       return typeof member === 'function' ? member.bind(target) : member
     },
   })
   return proxy
+}
+
+/** The cache has no other clients, so its own fences see every invalidation. */
+async function watchInvalidations(): Promise<() => Promise<boolean>> {
+  return async () => false
 }

@@ -69,3 +69,20 @@ it('minified subclasses with the same text have their own results, in whichever 
     'users',
   ])
 })
+
+it.each<[string, (cache: Cache) => Promise<unknown>, string]>([
+  ['deleteByTag', (cache) => cache.deleteByTag('users'), 'loaded'],
+  ['expireByTag', (cache) => cache.expireByTag('users'), 'loaded'],
+  ['deleteByPrefix', (cache) => cache.deleteByPrefix('find:'), 'loaded'],
+  ['clear', (cache) => cache.clear(), 'loaded'],
+  ['deleteByTag of another tag', (cache) => cache.deleteByTag('orders'), 'saved'],
+  ['deleteByPrefix of another prefix', (cache) => cache.deleteByPrefix('order:'), 'saved'],
+])("a cachePut of an uncached key overlaps another process's %s", async (_name, invalidate, expected) => {
+  const find = memoize(api, async (_id: string) => 'loaded', { namespace: 'find', tags: ['users'] })
+  const save = cachePut(api, { namespace: 'find', key: (id: string) => id })(async (_id: string) => {
+    await invalidate(worker)
+    return 'saved'
+  })
+  await save('7')
+  expect(await find('7')).toBe(expected)
+})

@@ -59,7 +59,16 @@ export interface SharedInternals extends CommonInternals {
   /** Treats the namespace as if it had been opened with `originals: true`, and returns the handle. */
   asOriginals<T>(): Cache<T>
   updates<T>(): AtomicUpdates<T>
+  /**
+   * Starts watching for any client's invalidations of a key by tag, prefix, or `clear`. It needs no cleanup.
+   *
+   * @param expectedTags - For any other tag, Redis Cluster may also report an invalidation from before the watch.
+   */
+  watchInvalidations(key: string, expectedTags: readonly string[]): Promise<InvalidationCheck>
 }
+
+/** Resolves to whether an entry with these tags would have been invalidated since the watch started. */
+export type InvalidationCheck = (tags: readonly string[] | undefined) => Promise<boolean>
 
 /** Changes an entry without recreating it if it was deleted. Sessions and change data capture cursors use this. */
 export interface AtomicUpdates<T> {

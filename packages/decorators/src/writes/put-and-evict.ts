@@ -35,7 +35,7 @@ const PUT_OPTIONS: FurtherOptions<CachePutOptions> = { ttl: true, unless: true }
  *
  * - The entry gets the memoized function's tags, TTL, and stale windows. `ttl` overrides that TTL, and `tags` adds
  *   more tags. If that function isn't in this process, the entry is deleted instead, unless you pass both options.
- * - If another write to the key overlaps the call, the entry is deleted, because either row could be the newer one.
+ * - If another write or an invalidation overlaps the call, the entry is deleted, because either row could be newer.
  * - If the result can't be cached, for example because it's `undefined`, the previous entry is deleted.
  * - The function's own reads of the results that it changes bypass the cache.
  * - If the function throws, those results are expired, because it may have committed first.

@@ -1,6 +1,12 @@
 /** Chooses the tags, TTL, and stale windows of a `cachePut` result, so that they match those that its readers give it. */
 import type { CacheEntry, Duration, LoadingOptions } from '@mtaio/core'
-import { PART_TAGS, parseDuration, STALE_WINDOWS, type WithStaleWindows } from '@mtaio/core/engine'
+import {
+  tagsOf as checkedTagsOf,
+  PART_TAGS,
+  parseDuration,
+  STALE_WINDOWS,
+  type WithStaleWindows,
+} from '@mtaio/core/engine'
 import { CacheSerializationError } from '@mtaio/exceptions'
 import { inheritsTags } from '../invalidation/changes.js'
 import { countVisibleArguments } from '../keys/call.js'
@@ -55,6 +61,18 @@ export async function putOptionsOf(target: Target, { args, key, result }: Put): 
   if (mayHaveParts && ownTags === undefined && oldTags.some((tag) => !tags.includes(tag))) return undefined
   const allTags = [...new Set([...tags, ...oldTags])]
   return allTags.length > Math.max(MAX_TAGS, oldTags.length, tags.length) ? undefined : { ...options, tags: allTags }
+}
+
+/** Returns the tags that a call's arguments give before its function runs. The function may still change them. */
+export function expectedTagsOf({ writer, self, readers }: Target, args: unknown[]): readonly string[] {
+  try {
+    const [identity] = writer.identityOf(self, args)
+    const ownTags = tagsFor(writer.options.tags, self, args) ?? []
+    return checkedTagsOf([...ownTags, ...readers.flatMap((each) => tagsOf(each, identity) ?? [])]) ?? []
+  } catch {
+    // A callback may need a field that the function has yet to assign.
+    return []
+  }
 }
 
 type ReplacedEntry = CacheEntry<unknown> & { readonly [PART_TAGS]?: readonly string[] }

@@ -1,18 +1,18 @@
 /**
  * Runs a `cachePut` function and stores its result.
  *
- * If two writes of a row overlap, the one that returns last may hold the older row. So a put reads its key in a cache
- * transaction before the function starts, and commits afterward. If anything has changed the key in between, in any
- * process, the commit fails, and the put deletes the key instead.
+ * If two writes of a row overlap, the one that returns last may hold the older row. So a put watches its key while the
+ * function runs. If anything has changed or invalidated the key by then, in any process, the put deletes it instead.
  */
-import type { SetOptions, Transaction } from '@mtaio/core'
-import { CacheConfigError, CacheConnectionError, CacheTransactionError } from '@mtaio/exceptions'
+import type { SetOptions } from '@mtaio/core'
+import { CacheConfigError, CacheConnectionError } from '@mtaio/exceptions'
 import { deletionsOf, isInTransaction, removeChanged } from '../invalidation/changes.js'
 import { type Address, fingerprintOf } from '../keys/address.js'
 import { isObject } from '../keys/snapshot.js'
 import { nameOf, throwWithoutArguments } from '../messages.js'
 import type { Decorated } from '../wrapper/decorated.js'
-import { putOptionsOf } from './put-options.js'
+import { KeyWatch } from './key-watch.js'
+import { expectedTagsOf, putOptionsOf } from './put-options.js'
 import { runWrite } from './running-writes.js'
 import { checkedTarget, keysOf, type Target, targetOf, UNKNOWN_INSTANCE } from './target.js'
 
@@ -26,26 +26,22 @@ export async function put(writer: Decorated, self: unknown, args: unknown[]): Pr
   const changedKeys = (): string[] => [...new Set([keyBefore, keyNow()])].filter((key) => key !== undefined)
 
   // An `originals` namespace has no source to reload from, so its last write wins.
-  const txn = internals.isOriginal || obstacle !== undefined || isInTransaction(cache) ? undefined : cache.transaction()
+  const needsWatch = !internals.isOriginal && obstacle === undefined && !isInTransaction(cache)
+  const watch = needsWatch ? new KeyWatch(cache, keyBefore, () => expectedTagsOf(target, args)) : undefined
   try {
-    const watching = keyBefore === undefined ? undefined : txn?.has(keyBefore).then(isWatched, isNotWatched)
     // A local cache reads synchronously, so the function needn't wait.
-    if (watching && internals.kind === 'shared') await watching
+    if (watch && keyBefore !== undefined && internals.kind === 'shared') await watch.started
     const changes = () => ({ keys: changedKeys() })
     const result = await runWrite(cache, changes, () => writer.original.apply(self, args))
     const entry = (): Promise<Entry | undefined> => entryOf(target, args, result, keyBefore)
     if (internals.isOriginal) await storeOriginal(target, await entry(), result)
-    else if (txn === undefined) await remove(target, changedKeys(), args)
-    else await storeOrRemove(target, changedKeys(), txn, result, entry(), watching)
+    else if (watch === undefined) await remove(target, changedKeys(), args)
+    else await storeOrRemove(target, changedKeys(), watch, result, entry())
     return result
   } finally {
-    await txn?.rollback()
+    await watch?.end()
   }
 }
-
-const isWatched = (): boolean => true
-/** A cache outage mustn't prevent the write. */
-const isNotWatched = (): boolean => false
 
 interface Entry {
   readonly address: Address
@@ -60,7 +56,7 @@ function obstacleTo({ writer, readers }: Target): string | undefined {
     if (ttl !== undefined && tags !== undefined) return undefined
     return "its memoized function isn't in this process: repeat that function's `ttl` and `tags`, or pass `tags: []`"
   }
-  // Unlike a load, a put wouldn't notice that one of the result's tags was invalidated while its function ran.
+  // Only a load computes those tags, and marks its entry as having them.
   if (readers.some(({ reader }) => reader.options.resultTags))
     return 'its memoized function has `resultTags`: use `tags`'
   if (last.self !== UNKNOWN_INSTANCE) return undefined
@@ -112,24 +108,21 @@ async function remove(target: Target, keys: readonly string[], args: unknown[]):
 async function storeOrRemove(
   { cache, readers }: Target,
   keys: readonly string[],
-  txn: Transaction<unknown>,
+  watch: KeyWatch,
   result: unknown,
   pending: Promise<Entry | undefined>,
-  watching: Promise<boolean> | undefined,
 ): Promise<void> {
   /** The key that needs no delete. */
   let settledKey: string | undefined
   const store = async (): Promise<void> => {
     const entry = await pending
-    if (entry === undefined || (await watching) === false) return
+    if (entry === undefined) return
     const { key } = entry.address
     try {
-      await txn.set(key, result, entry.options)
-      await txn.commit()
+      if (!(await watch.store(key, result, entry.options))) return
       settledKey = key
       for (const { reader } of readers) reader.conflicts.resolve(entry.address)
     } catch (error) {
-      if (error instanceof CacheTransactionError) return
       // Deleting a missing key writes a tombstone, and the server may be out of memory.
       const isFull = error instanceof CacheConnectionError && error.code === 'OOM'
       if (isFull && !(await cache.has(key).catch(() => true))) settledKey = key
