@@ -36,9 +36,9 @@ it.runIf(requireRedis())("one recipe's cache doesn't overwrite or clear the entr
 })
 
 it.each([
-  ['keeps the sessions in another SQLite file', 'sessions.db', 'Ada'],
-  ['evicts the sessions in its own SQLite file, as documented', 'cache.db', null],
-])('a full adapter for any library %s', async (_name, sessionFile, session) => {
+  ['another', 'sessions.db'],
+  ['its own', 'cache.db'],
+])('a full adapter for any library keeps the sessions in %s SQLite file', async (_name, sessionFile) => {
   const folder = temporaryFolder()
   const run = (code: string, file: string) =>
     evaluate<any>(code.replace(/^import .*|^export /gm, ''), {
@@ -55,5 +55,5 @@ it.each([
   await auth.secondaryStorage.set('token', 'Ada', 3600)
   for (let page = 0; page < 70; page++) await adapter.set(`page:${page}`, 'x'.repeat(2 ** 20))
   expect(await adapter.get('page:0')).toBeNull()
-  expect(await auth.secondaryStorage.get('token')).toBe(session)
+  expect(await auth.secondaryStorage.get('token')).toBe('Ada')
 })
