@@ -60,6 +60,7 @@ const DECORATORS_LAYERS = [
   'keys',
   'types',
   'schema-types',
+  'shared-state',
 ]
 /**
  * A package's folders from top to bottom, each of which imports only those below it. Its entry points may import any

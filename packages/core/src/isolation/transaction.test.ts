@@ -1,6 +1,5 @@
 /** Tests staged transactions on a backend that responds late and out of order, like a remote server. */
 import { describe, expect, it } from 'vitest'
-import { checkLoading } from '../loading/options.js'
 import { StagedTransaction, type TransactionBackend } from './transaction.js'
 
 const turn = () => new Promise((resolve) => setImmediate(resolve))
@@ -8,7 +7,7 @@ const turn = () => new Promise((resolve) => setImmediate(resolve))
 function open(entries: Record<string, unknown>, overrides: Partial<TransactionBackend<unknown, string, string>> = {}) {
   const log = { reads: [] as string[], released: [] as string[], commits: [] as unknown[] }
   const txn = new StagedTransaction<unknown, string, string>({
-    loading: checkLoading({}),
+    withStaleWindows: (checked) => checked,
     defaultTtl: 1000,
     checkOpen: () => undefined,
     read: async (key) => {

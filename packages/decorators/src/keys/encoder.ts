@@ -16,7 +16,6 @@
  */
 import { quoted } from '@mtaio/core/engine'
 import { CacheKeyError } from '@mtaio/exceptions'
-import type { ClassMarks } from '../names/marks.js'
 import {
   BUILT_IN,
   builtInNameOf,
@@ -30,6 +29,11 @@ import { lacksSource } from './function-source.js'
 import { libraryValueOf } from './library-values.js'
 import { hasNoMethods, hiddenKeysOf, isPlainObject, mayHideState, objectTagOf, symbolsOf } from './plain-objects.js'
 import { bypassesCache, HiddenStateError, refused, refusedSignal, tooLarge, WAY_OUT } from './refusals.js'
+
+/** Tells the classes of arguments apart. `ClassMarks` implements it. */
+export interface ArgumentMarks {
+  ofArgument(instance: object): string
+}
 
 /** Limits nesting to avoid a stack overflow. */
 const MAX_DEPTH = 100
@@ -53,9 +57,9 @@ export class Encoder {
   readonly #path: object[] = []
   #values = 0
   #work = 0
-  readonly #classes: ClassMarks
+  readonly #classes: ArgumentMarks
 
-  constructor(classes: ClassMarks) {
+  constructor(classes: ArgumentMarks) {
     this.#classes = classes
   }
 

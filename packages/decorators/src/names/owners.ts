@@ -9,7 +9,8 @@
  * | An inherited or overriding method      | The subclass        |
  * | A wrapped function, as a static method | The class           |
  *
- * The first two marks mean nothing to another process, so those calls need a plain cache (see `readers.ts`).
+ * The first two marks mean nothing to another process, so those calls need a plain cache (see
+ * `../wrapper/readers.ts`).
  */
 import { CacheConfigError } from '@mtaio/exceptions'
 import { fingerprintOf } from '../keys/address.js'

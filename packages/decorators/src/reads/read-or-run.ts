@@ -16,11 +16,12 @@ import { type Changes, isInTransaction, removeChanged } from '../invalidation/ch
 import { exactKeyOf, fingerprintOf, isConflict } from '../keys/address.js'
 import { signalsOf, withSignal } from '../keys/call.js'
 import { throwWithoutArguments } from '../messages.js'
-import { refuseClashes } from '../names/clashes.js'
-import { addReader } from '../names/readers.js'
+import { refuseClashes } from '../wrapper/clashes.js'
 import { type Decorated, kindOfArgument } from '../wrapper/decorated.js'
+import { addReader } from '../wrapper/readers.js'
 import { resultTagsOf, tagsFor } from '../wrapper/tags.js'
-import { isChanged, ownChangesIn } from '../writes/running-writes.js'
+import { ownChangesIn } from '../writes/running-writes.js'
+import { isChanged } from './own-changes.js'
 import type { Outcome, PinnedCall } from './pinned-call.js'
 
 const MAX_WITHHELD_KEYS = 1000

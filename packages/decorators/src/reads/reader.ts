@@ -4,9 +4,8 @@ import { type CacheInternals, type FastHits, internalsOf, isPromise, scopes } fr
 import { removeChanged } from '../invalidation/changes.js'
 import { type Address, exactKeyOf, fingerprintOf } from '../keys/address.js'
 import { defaultNamespaceOf } from '../names/owners.js'
-import { addCallbackReader, addReader, admitReader } from '../names/readers.js'
-import { sharedState } from '../shared-state.js'
 import { type Decorated, unlessUncacheable } from '../wrapper/decorated.js'
+import { addCallbackReader, addReader, admitReader } from '../wrapper/readers.js'
 import { ownChangesIn } from '../writes/running-writes.js'
 import { PinnedCall } from './pinned-call.js'
 import { followResult, readOrRun, runUncached } from './read-or-run.js'
@@ -160,7 +159,7 @@ export class Reader {
    */
   #fastHitsOf(cache: Cache, internals: CacheInternals): FastHits | undefined {
     if (internals.kind === 'shared' || !this.#allowsFastHits || internals.getOrSet !== cache.getOrSet) return undefined
-    const isInWrite = sharedState.writes.size > 0 && ownChangesIn(internals.namespace).length > 0
+    const isInWrite = ownChangesIn(internals.namespace).length > 0
     return !isInWrite && internals.sync.hasFastHits() ? internals.sync : undefined
   }
 }

@@ -8,8 +8,8 @@ import { nameOf } from '../messages.js'
 import { hasMinifiedName } from '../names/builds.js'
 import { classNameOf } from '../names/marks.js'
 import { membersAt } from '../names/members.js'
-import { callbackReadersOf, type KnownReader, readersIn } from '../names/readers.js'
 import { type Decorated, kindOfArgument } from '../wrapper/decorated.js'
+import { callbackReadersOf, type KnownReader, readersIn } from '../wrapper/readers.js'
 
 /**
  * The `this` for a reader's callbacks when the writer is on a different class. Using it throws a `TypeError`, which

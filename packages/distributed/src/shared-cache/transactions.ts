@@ -12,6 +12,7 @@ import {
   type TransactionBackend,
   type TransactionChanges,
   type TransactionWrite,
+  withStaleWindows,
 } from '@mtaio/core/engine'
 import type { EncodedValue, Lookup, StoreCall, StoredEntry } from '../store/cache-store.js'
 import { outdatesOldValue } from './clean-up.js'
@@ -50,7 +51,7 @@ export function storeBackend<T>(scope: TransactionScope<T>): TransactionBackend<
   }
   return {
     defaultTtl,
-    loading: scope.defaults.defaults,
+    withStaleWindows: (checked, given) => withStaleWindows(checked, given, scope.defaults.defaults),
     now: entries.date,
     serializes: true,
     checkOpen,

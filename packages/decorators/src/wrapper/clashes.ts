@@ -7,8 +7,8 @@ import { internalsOf, quoted } from '@mtaio/core/engine'
 import { CacheConfigError } from '@mtaio/exceptions'
 import type { Address } from '../keys/address.js'
 import { nameOf } from '../messages.js'
-import type { Decorated } from '../wrapper/decorated.js'
-import type { Owner } from './owners.js'
+import type { Owner } from '../names/owners.js'
+import type { Decorated } from './decorated.js'
 import { isPlain } from './readers.js'
 
 /** Limits the claims of one function, because it may have any number of tenants. */

@@ -5,9 +5,9 @@
 import { type CacheInternals, type CacheNamespace, quoted, warn } from '@mtaio/core/engine'
 import { CacheConfigError } from '@mtaio/exceptions'
 import { nameOf } from '../messages.js'
+import { ANONYMOUS } from '../names/owners.js'
 import { sharedState } from '../shared-state.js'
-import type { Decorated } from '../wrapper/decorated.js'
-import { ANONYMOUS } from './owners.js'
+import type { Decorated } from './decorated.js'
 
 /**
  * Only the most recent namespaces and readers are tracked, because an application may wrap a new function on every
@@ -24,6 +24,12 @@ export interface KnownReader {
   /** The defaults of the reader's own cache handle, which may have a shorter TTL than a writer's. */
   readonly loading: CacheInternals['loading']
 }
+
+/** The memoized functions of each cache, by their `namespace`. */
+const readersByCache = sharedState(
+  'readers',
+  new WeakMap<CacheNamespace<unknown>, Map<string, readonly KnownReader[]>>(),
+)
 
 /** Whether the cache is a `TTLCache` that the application constructed, so that no other process will ever share it. */
 export function isPlain({ kind, namespace }: CacheInternals): boolean {
@@ -68,8 +74,8 @@ export function addReader(reader: Decorated, { namespace: cache, loading }: Cach
   // No writer names an anonymous function. It's often an instance's field, which the registry would keep in memory.
   const isAnonymous = namespace === ANONYMOUS && reader.options.namespace === undefined
   if (isAnonymous || known.some((each) => each.reader === reader)) return
-  const namespaces = sharedState.readers.get(cache) ?? new Map<string, readonly KnownReader[]>()
-  sharedState.readers.set(cache, namespaces.set(namespace, [...known, { reader, loading }].slice(-MAX_READERS)))
+  const namespaces = readersByCache.get(cache) ?? new Map<string, readonly KnownReader[]>()
+  readersByCache.set(cache, namespaces.set(namespace, [...known, { reader, loading }].slice(-MAX_READERS)))
   if (namespaces.size > MAX_NAMESPACES) namespaces.delete(namespaces.keys().next().value!)
   watchClears(cache, namespaces)
 }
@@ -93,7 +99,7 @@ export function callbackReadersOf(namespace: string): Decorated[] {
 
 /** Returns the registered readers that have this `namespace`, oldest first. */
 export function readersIn(cache: CacheNamespace<unknown>, namespace: string): readonly KnownReader[] {
-  return sharedState.readers.get(cache)?.get(namespace) ?? []
+  return readersByCache.get(cache)?.get(namespace) ?? []
 }
 
 /** Makes `cache.namespace(name).clear()` warn if that namespace is unused and `name` is one of the key prefixes. */
