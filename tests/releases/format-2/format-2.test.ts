@@ -34,7 +34,10 @@ it('the current build writes the same keys and bytes for the format 2 sample as 
   const { keys, slotted } = await record()
   // 1.x also noted the time of its last invalidation, for the sake of format 1.
   const expected = recorded.keys.filter(({ key }) => !key.endsWith('#//invalidated'))
-  expect(keys.map(fixedPartOf)).toEqual(expected.map(fixedPartOf))
+  // The log of running scans is an addition, and it holds nothing that must outlive an upgrade.
+  const isScanLog = ({ key }: StoredKey) => key === 'mtaio#//scans'
+  expect(keys.filter(isScanLog)).toEqual([expect.objectContaining({ ttl: expect.any(Number) })])
+  expect(keys.filter((each) => !isScanLog(each)).map(fixedPartOf)).toEqual(expected.map(fixedPartOf))
   expect(slotted).toEqual(recorded.slotted)
 })
 
