@@ -28,7 +28,8 @@ describe('commands for a node-redis Cluster client', () => {
   it('stay in order if `nextTick` is faked', async () => {
     const { routed, send } = openCluster()
     // Fake it on a copy of `process`, as Jest does. Node.js needs the real one to send the test results.
-    vi.stubGlobal('process', Object.create(process, { nextTick: { value: () => undefined } }))
+    // It's writable because Vitest swaps it whenever it reports progress.
+    vi.stubGlobal('process', Object.create(process, { nextTick: { value: () => undefined, writable: true } }))
     await Promise.all(NAMES.map(send))
     expect(routed).toEqual(NAMES)
   })
