@@ -1,6 +1,7 @@
 /** Loads whose servers fail or fill up before the result is stored. */
 import { cachePut } from '@mtaio/decorators'
-import { expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
+import { beginLoad, inScenario, ONE_SERVER, REDIS_CLUSTER } from '#kit/simulated/scenario.js'
 import { inVirtualTime } from '#kit/simulated/virtual-time.js'
 
 const NODES = ['n1:1', 'n2:1', 'n3:1']
@@ -52,6 +53,23 @@ it('a cachePut rejected with OOM removes the previous result without adding a to
     for (const id of ['new', 'old']) await expect(save(id)).rejects.toMatchObject({ code: 'OOM' })
     expect([node.addedTombstones, await cache.get('user:old')]).toEqual([[], undefined])
   }))
+
+describe.each([ONE_SERVER, REDIS_CLUSTER])('if $name rejects a cachePut of an uncached key with OOM', (deployment) => {
+  it.each(['cache', 'other'] as const)("an earlier load by `%s` doesn't store the old row", (loader) =>
+    inScenario(deployment, async (scenario) => {
+      const { node, cache, other } = scenario
+      const save = cachePut(cache, { namespace: 'user', key: (id: string) => id, ttl: 60, tags: [] })(
+        async (_id: string) => 'new',
+      )
+      const load = await beginLoad(scenario[loader], 'user:{7}')
+      node.refusal = 'OOM'
+      await expect(save('{7}')).rejects.toMatchObject({ code: 'OOM' })
+      node.refusal = undefined
+      await load.finish('old')
+      expect([await other.get('user:{7}'), node.addedTombstones]).toEqual([undefined, []])
+    }),
+  )
+})
 
 it('keeps the cached value if its background refresh is rejected with OOM', () =>
   inVirtualTime({ servers: 1 }, async (testbed) => {

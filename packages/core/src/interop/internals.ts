@@ -65,6 +65,11 @@ export interface SharedInternals extends CommonInternals {
    * @param expectedTags - For any other tag, Redis Cluster may also report an invalidation from before the watch.
    */
   watchInvalidations(key: string, expectedTags: readonly string[]): Promise<InvalidationCheck>
+  /**
+   * Cleans up as if a `set` of the key had failed with `error`: stops its in-flight loads, and removes its value. Unlike
+   * `delete`, it adds no tombstone to a full server.
+   */
+  cleanUpRejected(key: string, error: unknown): Promise<void>
 }
 
 /** Resolves to whether an entry with these tags would have been invalidated since the watch started. */

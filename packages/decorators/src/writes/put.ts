@@ -106,7 +106,7 @@ async function remove(target: Target, keys: readonly string[], args: unknown[]):
 
 /** Commits the new result. If that fails for any reason, the stale one must still be deleted. */
 async function storeOrRemove(
-  { cache, readers }: Target,
+  { cache, internals, readers }: Target,
   keys: readonly string[],
   watch: KeyWatch,
   result: unknown,
@@ -123,9 +123,12 @@ async function storeOrRemove(
       settledKey = key
       for (const { reader } of readers) reader.conflicts.resolve(entry.address)
     } catch (error) {
-      // Deleting a missing key writes a tombstone, and the server may be out of memory.
+      // A rejected commit changes nothing, but the row has changed. `delete` would add a tombstone to a full server.
       const isFull = error instanceof CacheConnectionError && error.code === 'OOM'
-      if (isFull && !(await cache.has(key).catch(() => true))) settledKey = key
+      if (isFull && internals.kind === 'shared') {
+        const [cleanUp] = await Promise.allSettled([internals.cleanUpRejected(key, error)])
+        if (cleanUp.status === 'fulfilled') settledKey = key
+      }
       throwWithoutArguments(error, key)
     }
   }

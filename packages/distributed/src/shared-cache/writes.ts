@@ -6,7 +6,7 @@
 import type { CheckedSetOptions, Fences } from '@mtaio/core/engine'
 import type { Counter, EncodedValue, Lookup, StoreCall } from '../store/cache-store.js'
 import { batchError, Failures } from './batch.js'
-import { outdatesOldValue } from './clean-up.js'
+import { cleanUpCall, outdatesOldValue } from './clean-up.js'
 import type { Entries } from './entries.js'
 import type { Draft } from './ordering/draft.js'
 import type { Caller, Request, UpdateRequest } from './ordering/queued-operation.js'
@@ -235,6 +235,13 @@ export class Writes<T> {
     // fall back to it as a stale value.
     this.fences.breakKey(key, false)
     return this.#update(key, { needsValue: true, cleanUp: 'outdates-old', apply: (draft) => draft.expire() }, call)
+  }
+
+  /** Cleans up after a rejected commit whose caller knows that the previous value is stale, as after a failed `set`. */
+  cleanUpRejected(key: string, error: unknown, call: StoreCall): Promise<void> {
+    this.#invalidateInFlightLoads(key)
+    const request: Request = { kind: 'clean-up', cleanUp: 'deletion', error, follows: 'outdates-old' }
+    return this.entries.callOrder.change(key, request, cleanUpCall(call))
   }
 
   /** Increments a number, starting from 0 if the key is missing. An existing entry keeps its TTL and tags. */
