@@ -173,7 +173,8 @@ function put(actor: Actor, step: Step): Promise<void> {
   const { client } = actor
   const { key, cached } = step
   const { ttl, tags = [] } = step.writing
-  const hasRow = step.load.outcome !== 'no row'
+  // In `originals`, `cachePut` never evicts, so it refuses a result of `undefined`.
+  const hasRow = step.load.outcome !== 'no row' || isInOriginalsNamespace(step.namespace)
   const value = valueFor(step, key)
   const storing = { ...cached, ttl: ttl ?? cached.ttl, tags: [...(cached.tags ?? []), ...tags] }
   const write = { ...writeOf(key, value, storing), staleFor: staleWindowOf(cached) }
