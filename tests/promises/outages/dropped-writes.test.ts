@@ -214,7 +214,7 @@ describe('the cleanup', () => {
       const space = other.namespace('n')
       const load = await beginLoad(space, 'loading', TAGGED)
       await dropTag(client)
-      await testbed.sleep(100)
+      await testbed.sleep(200)
       await space.set(KEY, 'new', TAGGED)
       await recover()
       await load.finish('stale')
