@@ -25,7 +25,8 @@ export default {
     if (route === 'room') return env.ROOM.get(env.ROOM.idFromName('one')).fetch(request)
     if (route === 'shared') {
       shared ??= new DistributedCache({ nodes: env.REDIS })
-      const answer = name ? shared[name]('key', () => 'loaded').then(Response.json) : use(shared)
+      const args = name === 'getOrSet' ? ['key', () => 'loaded'] : ['key']
+      const answer = name ? shared[name](...args).then(Response.json) : use(shared)
       return answer.catch((error) => Response.json(error.code))
     }
     const cache = new DistributedCache({ nodes: env.REDIS })
