@@ -42,11 +42,12 @@ void NestFactory.create(AppModule, { logger: ['error'] }).then(async (app) => {
 })
 `
 
-/** Starts the recipe, with `options` added to both decorators. A response names the tenant and numbers the load. */
+/** Starts the recipe, with `options` instead of `keyThis: null` in both decorators. A response names the tenant and numbers the load. */
 async function startApplication(options: string) {
   const service = blockWith('nestjs.md', 'class UserService')
     .replace('class UserService {', `$&${TENANT}`)
-    .replaceAll('{ namespace:', `{ ${options} namespace:`)
+    .replace('keyThis: null,', '')
+    .replaceAll('namespace:', `${options} namespace:`)
     .replace("{ id, name: 'Ada' }", "this.tenant + ' ' + ++loads")
   mkdirSync(new URL('dist/recipes', import.meta.url), { recursive: true })
   writeFileSync(new URL('dist/recipes/nest-tenants.ts', import.meta.url), IMPORTS + service + APPLICATION)
@@ -58,15 +59,14 @@ async function startApplication(options: string) {
 }
 
 it('with the printed keyThis, each tenant reads and invalidates its own results', async () => {
-  const { send, output } = await startApplication(`${spanWith('nestjs.md', 'keyThis:')},`)
+  const { send, output } = await startApplication(`${spanWith('nestjs.md', 'self.tenant')},`)
   expect([await send('acme'), await send('globex'), await send('acme')]).toEqual(['acme 1', 'globex 2', 'acme 1'])
   await send('acme', 'DELETE')
   expect([await send('acme'), await send('globex')]).toEqual(['acme 3', 'globex 2'])
   expect(output()).not.toContain('MTAIOWarning')
 })
 
-it('without keyThis, tenants share results and get no warning, as documented', async () => {
-  const { send, output } = await startApplication('')
-  expect([await send('acme'), await send('globex')]).toEqual(['acme 1', 'acme 1'])
-  expect(output()).not.toContain('MTAIOWarning')
+it('without keyThis, tenants never share results', async () => {
+  const { send } = await startApplication('')
+  expect([await send('acme'), await send('globex')]).toEqual(['acme 1', 'globex 2'])
 })

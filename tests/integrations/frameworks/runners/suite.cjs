@@ -114,7 +114,7 @@ module.exports = function suite(runner, load, faked) {
       const all = builtIns()
       for (const [index, value] of [...all.entries(), ...builtIns().entries()])
         expect(await find(value)).toBe(index + 1)
-      expect(find.keyOf(new Date(5))).toBe('find:(Date(5))')
+      expect(find.keyOf(new Date(5))).toBe('find:1970-01-01T00:00:00.005Z')
     })
 
     test('cachePut replaces a withCache result, and cacheEvict removes it', async () => {

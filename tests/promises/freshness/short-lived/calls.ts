@@ -10,7 +10,7 @@ const TAGGED = { ttl: '1h', tags: ['team'], staleIfError: '1h' } as const
 const users = (cache: Cache) => cache.namespace('users')
 const sessions = (cache: Cache) => cache.namespace('sessions', { originals: true })
 const memoized = (cache: Cache, result: string) =>
-  withCache(cache, { namespace: 'find', ttl: '1h' })(async (id: number) => `${result} ${id}`)
+  withCache(cache, { namespace: 'find', keyThis: null, ttl: '1h' })(async (id: number) => `${result} ${id}`)
 const inHours = (seconds: number | undefined) => seconds && Math.round(seconds / SECONDS_PER_HOUR)
 const failToLoad = () => Promise.reject(new Error('the source is down'))
 const loadEach = (value: string) => (keys: readonly string[]) => new Map(keys.map((key) => [key, value]))
