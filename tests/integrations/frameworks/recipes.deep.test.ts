@@ -65,15 +65,15 @@ it.each(KINDS)('cache-manager caches a listed DTO as an instance, and logs an un
 })
 
 it.each([
-  ['copies as printed', recipe('cache-manager'), false],
-  ['the same object without classes', recipe('cache-manager').replace(', classes: { UserDto }', ''), true],
-])('in memory, cache-manager shares a concurrent load, and its hits return %s', async (_name, code, isShared) => {
+  ['as printed', recipe('cache-manager')],
+  ['without classes', recipe('cache-manager').replace(', classes: { UserDto }', '')],
+])('in memory, cache-manager shares a concurrent load, and its hits return copies: %s', async (_name, code) => {
   const app = await deploy('TTLCache')
   const manager = await app.run(`${code}return manager`)
   const find = () => manager.wrap('user:8', async () => ({ name: 'Grace' }), 60_000)
   const [first, second] = await Promise.all([find(), find()])
   expect(first).toBe(second)
-  expect(Object.is(await find(), await find())).toBe(isShared)
+  expect(await find()).not.toBe(await find())
 })
 
 itOnRedis("cache-manager's wrap returns the loader's result while Redis is down", async () => {

@@ -2,6 +2,7 @@
 import { once } from 'node:events'
 import { createRequire } from 'node:module'
 import { type AddressInfo, connect as connectSocket, createServer } from 'node:net'
+import { TTLCache } from '@mtaio/core'
 import { CacheConnectionError } from '@mtaio/exceptions'
 import withCallbacks from 'mysql2'
 import mysql, { type ConnectionOptions } from 'mysql2/promise'
@@ -92,7 +93,8 @@ onBothServers(({ kind, server, open }) => {
         const proxy = await FaultProxy.open(secure.port)
         let options: ConnectionOptions = {}
         const connect = () => driver.createConnection(loginAt(proxy, database, options))
-        const following = await database.follow({ connect })
+        // The entries must outlive the hour that this skips.
+        const following = await database.follow({ connect }, new TTLCache({ defaultTtl: '1d' }))
         const gone = await probeBlog(following)
         options = broken
         proxy.reset()

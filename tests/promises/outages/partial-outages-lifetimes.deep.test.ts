@@ -92,10 +92,7 @@ describe('a stale entry', () => {
       await outcomeOf(stage.cache.getOrSet(KEY, () => slowLoad(stage)().then(failToLoad), { ...IF_ERROR, force: true }))
       const { outage } = stage
       const value = await valueLeft(stage)
-      // A known issue, listed in `docs/contributing/known-issues.md`: while the tag's shard hides the entry, the load's
-      // start overwrites it with a tombstone (`supersede` in `fills.ts`).
-      if (outage.holds === 'the tag' && !isUsable(outage)) expect(value).toBeUndefined()
-      else if (isUsable(outage) || !usesFallback(outage)) expect(value).toBe(OLD)
+      if (isUsable(outage) || !usesFallback(outage)) expect(value).toBe(OLD)
     },
     'is loaded once for 20 calls': async (stage) => {
       let loads = 0
