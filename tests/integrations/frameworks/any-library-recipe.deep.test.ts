@@ -102,18 +102,22 @@ it('the adapter for any library keeps at most 100 MiB of values in memory', asyn
   await expectByteLimit(adapter.set, adapter.get)
 })
 
-it.runIf(KINDS.includes('Redis'))('the adapter for any library adds no keys to a full Redis server', async () => {
-  const app = await deploy('Redis')
-  const adapter = await open(app)
-  const server = await RespClient.open(app.redis!.port)
-  onTestFinished(() => server.close())
-  await adapter.set('unrelated', 'kept')
-  const keyCount = plain(await server.send('DBSIZE'))
-  await server.send('CONFIG', 'SET', 'maxmemory', '1')
+it.runIf(KINDS.includes('Redis'))(
+  'the adapter for any library adds only one bounded log to a full Redis server',
+  async () => {
+    const app = await deploy('Redis')
+    const adapter = await open(app)
+    const server = await RespClient.open(app.redis!.port)
+    onTestFinished(() => server.close())
+    await adapter.set('unrelated', 'kept')
+    const keys = async () => (plain(await server.send('KEYS', '*')) as { bytes: string }[]).map(({ bytes }) => bytes)
+    const before = await keys()
+    await server.send('CONFIG', 'SET', 'maxmemory', '1')
 
-  for (let id = 0; id < 20; id++) await adapter.set(`user:${id}`, 'Ada')
-  expect(await adapter.get('unrelated')).toBe('kept')
-  await adapter.close() // waits for deletions that the adapter didn't await
-  expect(app.errors().match(/Cache\w+Error/g)).toHaveLength(20)
-  expect(plain(await server.send('DBSIZE'))).toEqual(keyCount)
-})
+    for (let id = 0; id < 20; id++) await adapter.set(`user:${id}`, 'Ada')
+    expect(await adapter.get('unrelated')).toBe('kept')
+    await adapter.close() // waits for deletions that the adapter didn't await
+    expect(app.errors().match(/Cache\w+Error/g)).toHaveLength(20)
+    expect((await keys()).filter((key) => !before.includes(key))).toEqual(['library#//prefixes'])
+  },
+)

@@ -89,7 +89,7 @@ describe.runIf(requireRedis())('decorators on Redis', () => {
       await cachePut(writing, { namespace: 'user', key })(async (_id: string) => 'saved')('7')
       const raw = rawClient(server.port)
       onTestFinished(() => raw.disconnect())
-      const [record] = await raw.keys('*user:7')
+      const [record] = (await raw.keys('*user:7')).filter((name) => !name.includes('#//tag'))
       expect(await raw.ttl(record)).toBeGreaterThan(86_400)
       await writing.expire('user:7')
       load.mockRejectedValue(new Error('down'))

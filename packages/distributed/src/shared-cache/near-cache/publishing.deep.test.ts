@@ -71,7 +71,8 @@ describe.runIf(requireRedis())('without client tracking, the near cache', () => 
     const proxy = await FaultProxy.open(server.port)
     const [near, writer] = [openCache([server], { nearCache: true }), openCache([proxy], { operationTimeout: 0.5 })]
     await near.start()
-    await writer.with({ timeout: 10 }).set('k', 'old')
+    // The first write finds the near cache, and the second loads the script that publishes, which takes a response.
+    for (const value of ['first', 'old']) await writer.with({ timeout: 10 }).set('k', value)
     await keep(near, 'k', 'old')
     proxy.lost = 'all'
     proxy.forget('replies')
