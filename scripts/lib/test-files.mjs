@@ -14,6 +14,8 @@ const MEASURES_GARBAGE = /WeakRef|memoryUsage|expose[-_]gc|\/retention\.js/
 const NEEDS_OWN_PROCESS = [
   /vi\.(mock|doMock|stubEnv)\(|globalThis|reflect-metadata|node:test/,
   /process\.(env|chdir|on|once)\b/,
+  // An old release shares global state with the current code.
+  /oldBuild\(/,
   // Garbage of other files would count.
   MEASURES_GARBAGE,
 ]
