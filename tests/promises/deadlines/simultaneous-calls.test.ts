@@ -20,6 +20,11 @@ type Growth = readonly [commands: number, bytes: number]
 const FLAT: Growth = [1.5, 1.5]
 /** A write that arrives after a newer one is sent again, which happens a few more times in a crowd. */
 const RESENT: Growth = [2.2, 3]
+/**
+ * On three replicas, a tag invalidation takes about 12 commands among `FEW` clients, and 28 among `MANY`. Every write to a
+ * memoized result includes one, for the results of other spellings.
+ */
+const TAG_ON_REPLICAS: Limits = { onReplicas: [2.6, RESENT[1]] }
 /** Each client needs a turn of its own, and retries or polls until it gets one. */
 const IN_TURN: Growth = [5, 5]
 /**
@@ -78,8 +83,8 @@ const CALLS: [name: string, prepare: Step, call: Step, growth: Growth, limits?: 
   ['delete', set(), (c) => c.cache.delete('key'), RESENT],
   ['take', set(), (c) => c.cache.take('key'), [REWRITTEN[0], FLAT[1]]],
   ['expire', load(STALE), (c) => c.cache.expire('key'), REWRITTEN, { runs: 4 }],
-  ['deleteByTag', set(TAGS), (c) => c.cache.deleteByTag('tag'), RESENT],
-  ['expireByTag', load({ ...STALE, ...TAGS }), (c) => c.cache.expireByTag('tag'), RESENT],
+  ['deleteByTag', set(TAGS), (c) => c.cache.deleteByTag('tag'), RESENT, TAG_ON_REPLICAS],
+  ['expireByTag', load({ ...STALE, ...TAGS }), (c) => c.cache.expireByTag('tag'), RESENT, TAG_ON_REPLICAS],
   ['deleteByPrefix', set(), (c) => c.cache.deleteByPrefix('k'), RESENT],
   ['clear', set(), (c) => c.cache.clear(), RESENT],
   ['touch', set(), touch(7200), FLAT],
@@ -99,9 +104,9 @@ const CALLS: [name: string, prepare: Step, call: Step, growth: Growth, limits?: 
   ['getOrSet with a lease on a stale value', stale(STALE), load({ ...STALE, ...LEASE }), FLAT],
   ['getOrSet with a lease and force', load(), load({ ...LEASE, force: true }), [IN_TURN[0], FLAT[1]]],
   ['getOrSetMany', nothing, loadMany, FLAT],
-  ['invalidate', find, (c) => memoized(c).invalidate('key'), RESENT],
-  ['refresh', find, (c) => memoized(c).refresh('key'), FLAT],
-  ['cachePut', find, put, RESENT],
+  ['invalidate', find, (c) => memoized(c).invalidate('key'), RESENT, TAG_ON_REPLICAS],
+  ['refresh', find, (c) => memoized(c).refresh('key'), FLAT, { onReplicas: [RESENT[0], FLAT[1]] }],
+  ['cachePut without its reader', find, put, RESENT, TAG_ON_REPLICAS],
   // A commit retries a limited number of times when it meets a newer version.
   ['a transaction that only writes', nothing, publish, [3.5, 2], { mayReject: 'CONFLICT' }],
   ['a transaction that updates', set(), update, IN_TURN],
