@@ -164,7 +164,7 @@ it.each(SEEDS.slice(0, Math.max(3, cases(SEEDS.length))))(
     const outcome = await outcomeOf(TTLCache)
     // Each run's functions and instances have their own marks, which appear in the keys of conflicting calls.
     const withoutMarks = (each: object): string =>
-      inspect(each, { depth: null, maxArrayLength: null, breakLength: Infinity }).replace(/@\w+\.\d+;/g, '@')
+      inspect(each, { depth: null, maxArrayLength: null, compact: false }).replace(/@\w+\.\d+;/g, '@')
     expect(withoutMarks(outcome)).toEqual(withoutMarks(await outcomeOf(PreparingCache)))
     expect(outcome.hits).toBeGreaterThan(100)
   },
