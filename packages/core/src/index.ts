@@ -55,10 +55,10 @@ export type {
 export { aroundTransaction } from './freshness/around-transaction.js'
 export { type Mismatch, type StopVerifying, type VerifyHitsOptions, verifyHits } from './freshness/verify-hits.js'
 export type { Bytes } from './input/amounts.js'
-export { memoryLimit } from './input/memory-limit.js'
-export { advise } from './local/advise.js'
-export { type CacheDump, type DumpedEntry, dump, restore } from './local/dump.js'
-export { inspect } from './local/inspect.js'
+export { memoryLimit } from './input/memory/memory-limit.js'
+export { advise } from './local/tools/advise.js'
+export { type CacheDump, type DumpedEntry, dump, restore } from './local/tools/dump.js'
+export { inspect } from './local/tools/inspect.js'
 export {
   type FixedPolicyOptions,
   type LocalCache,

@@ -1,8 +1,8 @@
-/** Writes record format 1, which the product only reads. `redis/migrate/format-1-envelope.ts` describes the layout. */
+/** Writes record format 1, which the product only reads. `redis/migrate/formats/format-1-envelope.ts` describes the layout. */
 import { crc32 } from '../src/codec/crc32.js'
 import { checksumSeed } from '../src/redis/format/envelope.js'
 import type { Version } from '../src/redis/format/version.js'
-import type { WireRecord } from '../src/redis/migrate/format-1-envelope.js'
+import type { WireRecord } from '../src/redis/migrate/formats/format-1-envelope.js'
 
 export function tombstoneOf(version: Version, expiresAt: number, payload: Uint8Array = new Uint8Array(0)): WireRecord {
   const plain = { compressed: false, encrypted: false, codec: 0, grace: 0, tags: [] }

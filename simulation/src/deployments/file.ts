@@ -9,7 +9,7 @@ import {
   createRootDependencies,
   SharedCacheImpl,
 } from '../../../packages/distributed/src/shared-cache/shared-cache-impl.js'
-import { MAX_RETRY_QUEUE_SIZE } from '../../../packages/distributed/src/sqlite/entries/retry-queue.js'
+import { MAX_RETRY_QUEUE_SIZE } from '../../../packages/distributed/src/sqlite/entries/retries/retry-queue.js'
 import { type Connection, loadDriver } from '../../../packages/distributed/src/sqlite/file/driver.js'
 import { checkSqliteOptions, type SqliteCacheOptions } from '../../../packages/distributed/src/sqlite/options.js'
 import { SqliteStore } from '../../../packages/distributed/src/sqlite/sqlite-store.js'

@@ -4,7 +4,7 @@
  */
 import { CacheConnectionError, CacheTimeoutError } from '@mtaio/exceptions'
 import { errorOfReply } from '../../../packages/distributed/src/redis/transport/errors.js'
-import { type Command, ReplyError } from '../../../packages/distributed/src/redis/transport/reply.js'
+import { type Command, ReplyError } from '../../../packages/distributed/src/redis/transport/protocol/reply.js'
 import type {
   PushConnection,
   PushListener,

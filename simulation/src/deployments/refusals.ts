@@ -12,7 +12,11 @@ import { type ParsedOperation, ScriptRun } from '../../../packages/distributed/s
 import { isTombstone } from '../../../packages/distributed/src/redis/format/envelope.js'
 import { Flag, Opcode, ScriptStatus } from '../../../packages/distributed/src/redis/format/script-arguments.js'
 import { APPLY, INCREMENT } from '../../../packages/distributed/src/redis/format/scripts.js'
-import { type Command, type Reply, ReplyError } from '../../../packages/distributed/src/redis/transport/reply.js'
+import {
+  type Command,
+  type Reply,
+  ReplyError,
+} from '../../../packages/distributed/src/redis/transport/protocol/reply.js'
 import type { DirectNode } from './direct-node.js'
 
 export type Refusal = 'OOM' | 'MISCONF'

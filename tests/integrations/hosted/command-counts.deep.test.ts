@@ -6,7 +6,7 @@ import { openCache } from '#kit/clients/open-cache.js'
 import { addForeignKeys, infoOf } from '#kit/clients/server-keys.js'
 import { IN_MEMORY, requireRedis, startRedisServer } from '#kit/servers/redis-server.js'
 import { command, startOneShardCluster, startRedisCluster } from '#kit/servers/redis-topologies.js'
-import { textOf } from '../../../packages/distributed/src/redis/transport/reply.js'
+import { textOf } from '../../../packages/distributed/src/redis/transport/protocol/reply.js'
 
 type Server = { readonly port: number }
 

@@ -1,6 +1,6 @@
 import { onTestFinished, vi } from 'vitest'
 import { exactClock, systemClock } from '../../../packages/core/src/async/clock.js'
-import { LoopClock } from '../../../packages/distributed/src/shared-cache/loop-clock.js'
+import { LoopClock } from '../../../packages/distributed/src/shared-cache/process/loop-clock.js'
 
 /** Returns a function that lets time pass for followers and cached queries. A frozen clock moves only by that function. */
 export function takeClock({ isFrozen = false } = {}): (ms: number) => void {

@@ -7,7 +7,12 @@ import { rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import { SLOT_COUNT } from '../../../packages/distributed/src/redis/format/slot.js'
-import { fieldsOf, type Reply, ReplyError, textOf } from '../../../packages/distributed/src/redis/transport/reply.js'
+import {
+  fieldsOf,
+  type Reply,
+  ReplyError,
+  textOf,
+} from '../../../packages/distributed/src/redis/transport/protocol/reply.js'
 import type { Certificate } from '../../../packages/distributed/test-support/secure-server.js'
 import { RespClient } from '../clients/resp-client.js'
 import { freePort, IN_MEMORY, type RedisServer, startRedisServer, temporaryFolder } from './redis-server.js'

@@ -1,5 +1,5 @@
 import { APPLY } from '../../../packages/distributed/src/redis/format/scripts.js'
-import type { Command } from '../../../packages/distributed/src/redis/transport/reply.js'
+import type { Command } from '../../../packages/distributed/src/redis/transport/protocol/reply.js'
 
 /** Returns whether an `APPLY` command for the key is atomic, or `undefined` for any other command. */
 export function isAtomicPlan(command: Command, key: string): boolean | undefined {

@@ -2,7 +2,11 @@
  * Records or disturbs the commands that a simulated server receives, except on push connections. Several of these
  * helpers can apply to one server. The newest sees a command first, so record last to include rejected commands.
  */
-import { type Command, type Reply, ReplyError } from '../../../packages/distributed/src/redis/transport/reply.js'
+import {
+  type Command,
+  type Reply,
+  ReplyError,
+} from '../../../packages/distributed/src/redis/transport/protocol/reply.js'
 import type { Execute, Mishap, SimulatedNode } from '../../../simulation/src/deployments/node.js'
 
 /** A regular expression is tested against the command's line, as `recordCommands` shows it. */

@@ -6,7 +6,7 @@ import {
   type Reply,
   ReplyError,
   textOf,
-} from '../../../packages/distributed/src/redis/transport/reply.js'
+} from '../../../packages/distributed/src/redis/transport/protocol/reply.js'
 import type { SimulatedNode } from './virtual-time.js'
 
 const FORBIDDEN = new ReplyError('NOPERM no permission')

@@ -1,5 +1,5 @@
 /** Scripts a race by controlling when one client's commands leave it. */
-import type { Command } from '../../../packages/distributed/src/redis/transport/reply.js'
+import type { Command } from '../../../packages/distributed/src/redis/transport/protocol/reply.js'
 import type { SimulatedClient } from './virtual-time.js'
 
 export interface Outgoing {

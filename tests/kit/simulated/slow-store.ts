@@ -1,12 +1,12 @@
 /** A minimal store in virtual time, for tests with so much data that a simulated server would take too long. */
 import type { SharedCache, StoredEntry } from '@mtaio/distributed'
 import { CacheTimeoutError } from '@mtaio/exceptions'
-import { EMPTY_STORE } from '../../../packages/distributed/src/shared-cache/empty-store.js'
 import { checkSharedOptions } from '../../../packages/distributed/src/shared-cache/options.js'
 import {
   createRootDependencies,
   SharedCacheImpl,
 } from '../../../packages/distributed/src/shared-cache/shared-cache-impl.js'
+import { EMPTY_STORE } from '../../../packages/distributed/src/shared-cache/stores/empty-store.js'
 import type { Invalidation, StoreCall, StoreNamespace } from '../../../packages/distributed/src/store/cache-store.js'
 import { Process } from '../../../simulation/src/deployments/process.js'
 import { inVirtualTime, type Testbed } from './virtual-time.js'

@@ -1,5 +1,5 @@
 /** Records, delays, or fails the calls that one namespace of a simulated client makes to its `CacheStore`. */
-import { stateOf } from '../../../packages/distributed/src/shared-cache/internals.js'
+import { stateOf } from '../../../packages/distributed/src/shared-cache/interop/internals.js'
 import type { Testbed } from './virtual-time.js'
 
 // biome-ignore format: a list

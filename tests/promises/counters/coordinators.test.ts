@@ -14,7 +14,7 @@ import {
 } from '#kit/simulated/standalone.js'
 import type { SimulatedNode } from '#kit/simulated/virtual-time.js'
 import { INCREMENT } from '../../../packages/distributed/src/redis/format/scripts.js'
-import type { Command } from '../../../packages/distributed/src/redis/transport/reply.js'
+import type { Command } from '../../../packages/distributed/src/redis/transport/protocol/reply.js'
 
 const increment = (cache: SimulatedCache): Promise<number> =>
   (cache as unknown as Cache<number>).increment('{key}count')

@@ -14,7 +14,7 @@ import {
   temporaryFolder,
 } from '#kit/servers/redis-server.js'
 import { command } from '#kit/servers/redis-topologies.js'
-import { textOf } from '../../../packages/distributed/src/redis/transport/reply.js'
+import { textOf } from '../../../packages/distributed/src/redis/transport/protocol/reply.js'
 
 /** Reads a key at the start and for each line of its input, and prints the value. */
 const readerOf = (library: string, port: number) => `

@@ -14,7 +14,7 @@ import { command, until } from '#kit/servers/redis-topologies.js'
 import type { DistributedCache, DistributedCacheOptions } from '../../../packages/distributed/src/index.js'
 import { noteKeysOf } from '../../../packages/distributed/src/redis/format/note.js'
 import { MAX_MISSED_WRITES } from '../../../packages/distributed/src/redis/per-server/health/retry-queue.js'
-import { textOf } from '../../../packages/distributed/src/redis/transport/reply.js'
+import { textOf } from '../../../packages/distributed/src/redis/transport/protocol/reply.js'
 
 type Cache = DistributedCache<unknown>
 type Options = Omit<DistributedCacheOptions, 'nodes'>

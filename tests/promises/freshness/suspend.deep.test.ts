@@ -6,7 +6,7 @@ import { SleepingMachine } from '#kit/faults/sleeping-machine.js'
 import { closeAfterTest, requireRedis, startRedisServer } from '#kit/servers/redis-server.js'
 import { command, startRedisCluster, until } from '#kit/servers/redis-topologies.js'
 import { DistributedCache } from '../../../packages/distributed/src/index.js'
-import { textOf } from '../../../packages/distributed/src/redis/transport/reply.js'
+import { textOf } from '../../../packages/distributed/src/redis/transport/protocol/reply.js'
 
 const OPTIONS = { operationTimeout: '8s' } as const
 

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest'
 import { interceptCommands } from '#kit/simulated/commands.js'
 import { inScenario, ONE_SERVER, REDIS_CLUSTER } from '#kit/simulated/scenario.js'
-import { type Reply, ReplyError } from '../../../packages/distributed/src/redis/transport/reply.js'
+import { type Reply, ReplyError } from '../../../packages/distributed/src/redis/transport/protocol/reply.js'
 
 /** A write to the root namespace gets one result and one marker. */
 const SCRIPT_REPLIES: [string, Reply][] = [

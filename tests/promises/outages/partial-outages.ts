@@ -5,7 +5,7 @@ import { type Deployment, inScenario, REDIS_CLUSTER, type Scenario } from '#kit/
 import { KEY, shardOf, TAG } from '#kit/simulated/tag-shard.js'
 import type { SimulatedNode } from '#kit/simulated/virtual-time.js'
 import { hashTagForTag } from '../../../packages/distributed/src/redis/format/keys.js'
-import type { Command } from '../../../packages/distributed/src/redis/transport/reply.js'
+import type { Command } from '../../../packages/distributed/src/redis/transport/protocol/reply.js'
 
 /** The shard or server that fails. */
 export interface Place {

@@ -184,7 +184,7 @@ describe('the architecture rules', () => {
       'per-server code that imports a topology',
       rules.topology,
       {
-        'packages/distributed/src/redis/per-server/a.ts': `import 'packages/distributed/src/redis/transport/topology/cluster.ts'`,
+        'packages/distributed/src/redis/per-server/a.ts': `import 'packages/distributed/src/redis/transport/topology/cluster/cluster.ts'`,
       },
       /only the transport knows topologies/,
     ],
@@ -222,7 +222,7 @@ describe('the architecture rules', () => {
       'a store that imports an old format',
       rules.oldFormats,
       {
-        'packages/distributed/src/redis/store/a.ts': `import 'packages/distributed/src/redis/migrate/format-1-timestamps.ts'`,
+        'packages/distributed/src/redis/store/a.ts': `import 'packages/distributed/src/redis/migrate/formats/format-1-timestamps.ts'`,
       },
       /only migrate reads old formats/,
     ],

@@ -15,7 +15,7 @@ const RESPONSE = '{"createdAt":"1970-01-01T00:00:00.000Z"}'
 
 it('the TSDoc example for dump() restores the same response, without hidden fields', async () => {
   const restored = new TTLCache()
-  await evaluate(exampleWith('core/src/local/dump.ts', 'restore('), {
+  await evaluate(exampleWith('core/src/local/tools/dump.ts', 'restore('), {
     TTLCache,
     memoryLimit,
     dump,

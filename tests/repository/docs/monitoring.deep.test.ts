@@ -9,7 +9,7 @@ import { FaultProxy } from '#kit/faults/fault-proxy.js'
 import { requireRedis } from '#kit/servers/redis-server.js'
 import { command, startRedisCluster, until } from '#kit/servers/redis-topologies.js'
 import { startNodes } from '#kit/servers/started-nodes.js'
-import { textOf } from '../../../packages/distributed/src/redis/transport/reply.js'
+import { textOf } from '../../../packages/distributed/src/redis/transport/protocol/reply.js'
 import { blockWith, evaluate } from './printed.js'
 import { type AlertRule, requirePromtool, Scrapes } from './promtool.js'
 

@@ -6,7 +6,7 @@
 import { type ScopedNamespace, type ScopedRun, scopes, withinThisLoad } from '../async/scope.js'
 import type { Load, LoadContext } from '../cache.js'
 import type { LiveEntry, Probe } from '../loading/load-target.js'
-import { matchesFingerprint } from '../loading/rules.js'
+import { matchesFingerprint } from '../loading/options/rules.js'
 import type { LoadRequest } from '../loading/run.js'
 import { probeOf } from '../local/internal-access.js'
 import type { LocalEntries } from '../local/local-entries.js'

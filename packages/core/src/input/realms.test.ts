@@ -1,7 +1,7 @@
 import vm from 'node:vm'
 import { formatException } from '@mtaio/exceptions'
 import { expect, it } from 'vitest'
-import { sizeOf } from './memory-limit.js'
+import { sizeOf } from './memory/memory-limit.js'
 
 it.each(['new ArrayBuffer(5000)', 'new Map([[1, "a".repeat(5000)]])', 'new Set(["a".repeat(5000)])'])(
   '%s has the same size in every realm',

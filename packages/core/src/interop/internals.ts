@@ -2,7 +2,7 @@
 import { CacheConfigError } from '@mtaio/exceptions'
 import type { Cache, Duration } from '../cache.js'
 import type { CacheNamespace } from '../loading/load-target.js'
-import type { CheckedLoading } from '../loading/options.js'
+import type { CheckedLoading } from '../loading/options/options.js'
 
 /**
  * The name of the getter that returns `CacheInternals`. It's registered, because a process may load both the ESM and

@@ -4,10 +4,10 @@ import type { MaybePromise } from '../async/maybe-promise.js'
 import { scopes } from '../async/scope.js'
 import type { SyncLoadContext } from '../cache.js'
 import { atOnce, checkLoader } from '../input/checks.js'
-import { isAbsence } from './absence.js'
 import { cycleOf } from './cycles.js'
 import type { LoadTarget } from './load-target.js'
-import type { CheckedLoading } from './options.js'
+import type { CheckedLoading } from './options/options.js'
+import { isAbsence } from './results/absence.js'
 import { Run } from './run.js'
 
 /** Loads and caches a value synchronously. The value isn't cached if `load` itself changes or invalidates the key. */

@@ -1,7 +1,7 @@
 /** What `clear` leaves behind for namespaces that nothing has open. */
 import { expect, it } from 'vitest'
 import { TTLCache } from '../index.js'
-import { coreOf } from './core-of.js'
+import { coreOf } from './tools/core-of.js'
 
 // Garbage collection only releases namespaces while this count is high, so a count that drifts down leaks them.
 it.each([[[]], [['cleared']]] as const)('discards each namespace once, with the reasons %j', async (reasons) => {

@@ -9,8 +9,8 @@ import { answerOf, calls, KEYS } from '../../test-support/cache-calls.js'
 import { type Cache, type LockOptions, type Transaction, withLock } from '../index.js'
 import { hasWaiters } from '../locks/waiter.js'
 import { ManualClock } from '../testing/manual-clock.js'
-import { coreOf } from './core-of.js'
 import type { Namespace } from './store.js'
+import { coreOf } from './tools/core-of.js'
 import { TTLCache } from './ttl-cache.js'
 
 /** Opens a nested namespace for one call, and then closes all of its handles. */

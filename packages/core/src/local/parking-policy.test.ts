@@ -2,7 +2,7 @@
 import { POLICIES, type PolicyFactory } from '@mtaio/policies'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { dump } from './dump.js'
+import { dump } from './tools/dump.js'
 import { TTLCache } from './ttl-cache.js'
 
 describe.each(Object.entries(POLICIES))('with the %s eviction policy', (_, factory) => {

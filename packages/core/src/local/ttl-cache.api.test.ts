@@ -6,7 +6,7 @@ import { afterEach, describe, expect, it, vi } from 'vitest'
 import { scriptFor } from '../../test-support/core-process.js'
 import { type CacheDump, dump, memoryLimit, restore, TTLCache, TTLLFUCache } from '../index.js'
 import { ManualClock } from '../testing/manual-clock.js'
-import { coreOf } from './core-of.js'
+import { coreOf } from './tools/core-of.js'
 
 afterEach(() => {
   vi.restoreAllMocks()

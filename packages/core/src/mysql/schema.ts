@@ -8,11 +8,11 @@ import { CacheConfigError } from '@mtaio/exceptions'
 import { partsOf, type Table } from '../cdc/tables.js'
 import { quoted } from '../input/display.js'
 import type { Queryable } from './connection.js'
-import { type Definition, readDefinition } from './definition.js'
 import { identifierOf, type TableName, tableNameOf } from './names.js'
 import type { SchemaObserver } from './reader.js'
 import type { Server } from './server.js'
-import { digestOf, WatchedTables } from './watched-tables.js'
+import { type Definition, readDefinition } from './tables/definition.js'
+import { digestOf, WatchedTables } from './tables/watched-tables.js'
 
 export class Schema implements SchemaObserver {
   readonly #tables: ReadonlyMap<Table, TableName>

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { checkLoading } from '../loading/options.js'
+import { checkLoading } from '../loading/options/options.js'
 import { checkSetOptions } from './options.js'
 import { checkTtlAndTags } from './ttl-and-tags.js'
 

@@ -6,7 +6,7 @@
 import { Buffer } from 'node:buffer'
 import process from 'node:process'
 import { CacheConfigError } from '@mtaio/exceptions'
-import { firstWordOf } from './tokens.js'
+import { firstWordOf } from './sql/tokens.js'
 
 /** The `pg` module, from a default import, a namespace import, or `require`. */
 export interface PgModule {

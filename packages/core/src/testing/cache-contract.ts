@@ -3,21 +3,28 @@ import type { Cache } from '../cache.js'
 import { checkKnownOptions } from '../input/option-checks.js'
 import type { Check, Checks, ContractOptions } from './contract/checks.js'
 import { disabled } from './contract/disabled.js'
-import { exactTime, expiry } from './contract/expiry.js'
-import { fingerprints } from './contract/fingerprints.js'
+import { exactTime, expiry } from './contract/entries/expiry.js'
+import { batches, iteration } from './contract/entries/many.js'
+import { schemas } from './contract/entries/schemas.js'
+import { exactSliding, sliding } from './contract/entries/sliding.js'
+import { takeAndExpire } from './contract/entries/take-and-expire.js'
+import { addAndIncrement, keysAndValues, reading, richValues, writing } from './contract/entries/values.js'
 import { handles } from './contract/handles.js'
 import { invalidation, namespaces } from './contract/invalidation.js'
-import { abortedLoads, defaultLoaders, fencedLoads, loading, loadingMany, staleValues } from './contract/loading.js'
-import { loadsAndTags } from './contract/loads-and-tags.js'
-import { batches, iteration } from './contract/many.js'
+import { fingerprints } from './contract/loads/fingerprints.js'
+import {
+  abortedLoads,
+  defaultLoaders,
+  fencedLoads,
+  loading,
+  loadingMany,
+  staleValues,
+} from './contract/loads/loading.js'
+import { loadsAndTags } from './contract/loads/loads-and-tags.js'
 import { events, exactItems, lifecycle, statistics, unknownItems } from './contract/observing.js'
 import { order } from './contract/order.js'
-import { schemas } from './contract/schemas.js'
-import { exactSliding, sliding } from './contract/sliding.js'
-import { takeAndExpire } from './contract/take-and-expire.js'
 import { conflicts, transactions } from './contract/transactions.js'
 import { twoClients } from './contract/two-clients.js'
-import { addAndIncrement, keysAndValues, reading, richValues, writing } from './contract/values.js'
 
 /** A cache under test, with a function that advances its clock. */
 export interface ContractFixture {

@@ -2,7 +2,7 @@
  * Decodes the output of value-writer.ts. MessagePack maps represent class instances and the types in special-values.ts.
  */
 import { BY_ENCODE, BY_PROPERTIES, type ClassRegistry } from './classes.js'
-import { MsgpackReader } from './msgpack-reader.js'
+import { MsgpackReader } from './msgpack/msgpack-reader.js'
 import { restoreSpecial } from './special-values.js'
 
 export class ValueReader extends MsgpackReader {

@@ -3,7 +3,7 @@
  * a secret.
  */
 import { CacheConfigError } from '@mtaio/exceptions'
-import { NOT_OVER_HTTP } from '../redis/transport/node-url.js'
+import { NOT_OVER_HTTP } from '../redis/transport/addresses/node-url.js'
 import { isFileUrl } from '../sqlite/file/file-path.js'
 
 export type CacheKind = 'memory' | 'file' | 'redis'

@@ -13,9 +13,9 @@ import {
 } from '@mtaio/core/engine'
 import { asBuffer } from '../codec/utf8.js'
 import type { Encoded, ValueCodec } from '../codec/value-codec.js'
-import { hideKeys } from '../shared-cache/key-redaction.js'
 import { copierOf } from '../shared-cache/loading/copies.js'
-import { warnOfUnhandled } from '../shared-cache/unhandled-errors.js'
+import { hideKeys } from '../shared-cache/reporting/key-redaction.js'
+import { warnOfUnhandled } from '../shared-cache/reporting/unhandled-errors.js'
 import { checkReadable } from '../shared-cache/validation.js'
 
 /**

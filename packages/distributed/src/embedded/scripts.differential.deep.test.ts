@@ -34,7 +34,7 @@ import {
 } from '../redis/format/script-arguments.js'
 import { APPLY, INCREMENT } from '../redis/format/scripts.js'
 import { instantOf, makeVersion, NO_VERSION, timeOf } from '../redis/format/version.js'
-import type { Command, Reply } from '../redis/transport/reply.js'
+import type { Command, Reply } from '../redis/transport/protocol/reply.js'
 import { CacheNode } from './cache-node.js'
 
 const HOUR = 3_600_000

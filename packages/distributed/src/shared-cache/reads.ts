@@ -7,7 +7,7 @@ import type { CallSettings } from './client.js'
 import { type Entries, WITH_VALUE } from './entries.js'
 import { renewalTime, withRenewedTtl } from './lifetime.js'
 import type { Keep, NearNamespace } from './near-cache/near-namespace.js'
-import type { Reporter } from './reporter.js'
+import type { Reporter } from './reporting/reporter.js'
 
 export class Reads<T> {
   /** The keys that are being renewed, so that concurrent readers do not renew them again. */

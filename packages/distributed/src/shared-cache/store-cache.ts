@@ -1,9 +1,9 @@
 /** The public cache class for custom storage backends. */
 import { checkKnownOptions } from '@mtaio/core/engine'
 import type { CacheStore } from '../store/cache-store.js'
-import { checkStore, guardStore } from './guarded-store.js'
 import { type CheckedSharedOptions, checkSharedOptions, SHARED_OPTIONS, type SharedCacheOptions } from './options.js'
 import { createRootDependencies, SharedCacheImpl } from './shared-cache-impl.js'
+import { checkStore, guardStore } from './stores/guarded-store.js'
 import type { SharedCache } from './types.js'
 
 /**

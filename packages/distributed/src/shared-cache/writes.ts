@@ -11,7 +11,7 @@ import type { Entries } from './entries.js'
 import type { Draft } from './ordering/draft.js'
 import type { Caller, Request, UpdateRequest } from './ordering/queued-operation.js'
 import type { Reads } from './reads.js'
-import type { Reporter } from './reporter.js'
+import type { Reporter } from './reporting/reporter.js'
 
 /** A value that is ready to be stored. */
 export interface NewValue<T> {

@@ -4,7 +4,7 @@ import { expect, it, onTestFinished } from 'vitest'
 import { openCache } from '#kit/clients/open-cache.js'
 import { requireRedis, startRedisServer } from '#kit/servers/redis-server.js'
 import { command } from '#kit/servers/redis-topologies.js'
-import { textOf } from '../../../../packages/distributed/src/redis/transport/reply.js'
+import { textOf } from '../../../../packages/distributed/src/redis/transport/protocol/reply.js'
 
 const HITS = 200
 

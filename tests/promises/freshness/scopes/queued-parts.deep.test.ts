@@ -12,7 +12,7 @@ import { openCache } from '#kit/clients/open-cache.js'
 import { FaultProxy } from '#kit/faults/fault-proxy.js'
 import { type RedisServer, requireRedis, startRedisServer } from '#kit/servers/redis-server.js'
 import { startRedisCluster } from '#kit/servers/redis-topologies.js'
-import { SqliteRetryQueue } from '../../../../packages/distributed/src/sqlite/entries/retry-queue.js'
+import { SqliteRetryQueue } from '../../../../packages/distributed/src/sqlite/entries/retries/retry-queue.js'
 import { errorsOf, until } from './fixture.js'
 
 const range = (length: number): number[] => Array.from({ length }, (_, n) => n)

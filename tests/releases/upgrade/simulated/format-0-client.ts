@@ -6,8 +6,8 @@ import { makeVersion, type Version } from '../../../../packages/distributed/src/
 import {
   CHECKSUM_BYTES,
   type WireRecord,
-} from '../../../../packages/distributed/src/redis/migrate/format-1-envelope.js'
-import { bucketOf } from '../../../../packages/distributed/src/redis/migrate/format-1-timestamps.js'
+} from '../../../../packages/distributed/src/redis/migrate/formats/format-1-envelope.js'
+import { bucketOf } from '../../../../packages/distributed/src/redis/migrate/formats/format-1-timestamps.js'
 import { encodeEnvelope, tombstoneOf } from '../../../../packages/distributed/test-support/format-1.js'
 import { HOUR, MINUTE, storeOn, timeOn } from './servers.js'
 
@@ -96,7 +96,7 @@ function encodeNumber(value: number): Encoded {
   return { codec: FLOAT64_CODEC, compressed: false, payload }
 }
 
-/** `migrate/format-0-records.ts` describes the layout. */
+/** `migrate/formats/format-0-records.ts` describes the layout. */
 function encrypt(record: WireRecord, key: string, secret: Uint8Array): WireRecord {
   const [secretId, salt, nonce] = [Buffer.from('\x02id'), Buffer.alloc(16, 1), Buffer.alloc(12, 2)]
   const header = encodeEnvelope({ ...record, encrypted: true, payload: Buffer.of() }, key).subarray(0, -CHECKSUM_BYTES)

@@ -16,13 +16,13 @@ import {
 import {
   decodeEnvelope,
   type WireRecord,
-} from '../../../../packages/distributed/src/redis/migrate/format-1-envelope.js'
+} from '../../../../packages/distributed/src/redis/migrate/formats/format-1-envelope.js'
 import {
   AHEAD,
   bucketKeyOf,
   clearedKeysOf,
   decodeTimestamp,
-} from '../../../../packages/distributed/src/redis/migrate/format-1-timestamps.js'
+} from '../../../../packages/distributed/src/redis/migrate/formats/format-1-timestamps.js'
 import { encodeEnvelope, encodeTimestamp, tombstoneOf } from '../../../../packages/distributed/test-support/format-1.js'
 import { GUARD, HOUR, MINUTE, PRESENCE, storeOn, timeOn } from './servers.js'
 

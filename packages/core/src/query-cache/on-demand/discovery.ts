@@ -9,7 +9,7 @@ import type { Table } from '../../cdc/tables.js'
 import { type Catalog, catalogOf, type TableState } from '../../postgres/catalog.js'
 import { arrayLiteral, identifiersOf, type Poll, pollSql, type Queries } from '../../postgres/queries.js'
 import { isUnchangedSql, SnapshotBackoff, validatorOf } from '../../postgres/snapshot-check.js'
-import { type CatalogCheck, type CheckAnswer, checkQuery, ifCommitted } from '../catalog-check.js'
+import { type CatalogCheck, type CheckAnswer, checkQuery, ifCommitted } from '../analysis/catalog-check.js'
 import { FOREIGN_KEYS, FOREIGN_KEYS_VERSION, type ForeignKey } from './cascades.js'
 
 interface ListedTable extends Table {

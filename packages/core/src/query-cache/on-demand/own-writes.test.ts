@@ -1,5 +1,5 @@
 import { describe, expect, it, vi } from 'vitest'
-import { MAX_TEXT_LENGTH } from '../shape.js'
+import { MAX_TEXT_LENGTH } from '../sql/shape.js'
 import type { ForeignKey } from './cascades.js'
 import { ConnectionWrites, OwnWrites } from './own-writes.js'
 

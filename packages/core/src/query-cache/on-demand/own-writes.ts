@@ -4,7 +4,7 @@
  *
  * This is a best effort based on each statement's text. Only polls detect writes made by functions and triggers.
  */
-import { MAX_TEXT_LENGTH } from '../shape.js'
+import { MAX_TEXT_LENGTH } from '../sql/shape.js'
 import { Cascades, type ForeignKey } from './cascades.js'
 import { lastWordOf, mayWrite, wordsOf } from './write-text.js'
 

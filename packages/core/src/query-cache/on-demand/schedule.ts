@@ -8,7 +8,7 @@
  */
 import { systemClock } from '../../async/clock.js'
 import { FOREVER, LONG_AGO } from '../../input/duration.js'
-import { CHECK_INTERVAL } from '../query-follower.js'
+import { CHECK_INTERVAL } from '../analysis/query-follower.js'
 
 const MAX_AGE_IN_INTERVALS = 1.5
 /**

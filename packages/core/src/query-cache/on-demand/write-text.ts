@@ -2,7 +2,7 @@
  * Estimates what a statement writes from its SQL text. When in doubt, these functions assume a write, which at worst
  * makes some queries bypass the cache until the next poll.
  */
-import { firstWordOf, tokensOf } from '../tokens.js'
+import { firstWordOf, tokensOf } from '../sql/tokens.js'
 
 const WORD = /[\w\x80-\uffff]+/g
 const WRITE_KEYWORD = /\b(insert|update|delete|merge|truncate|copy|refresh|alter|drop)\b/i

@@ -5,7 +5,7 @@
 import { CacheClosedError } from '@mtaio/exceptions'
 import { deferred, equal, rejects } from './assert.js'
 import type { Checks } from './checks.js'
-import { arrive } from './loads-and-tags.js'
+import { arrive } from './loads/loads-and-tags.js'
 
 export const handles: Checks = {
   'closing one ends only that handle, however often it is closed': async (cache) => {

@@ -6,8 +6,8 @@ import { CacheTransactionError } from '@mtaio/exceptions'
 import type { Cache } from '../../cache.js'
 import { collect, deferred, equal, rejects, sorted, valuesOf } from './assert.js'
 import type { Checks } from './checks.js'
-import { arrive, gatedSource, valuesFor } from './loads-and-tags.js'
-import { renewed } from './sliding.js'
+import { renewed } from './entries/sliding.js'
+import { arrive, gatedSource, valuesFor } from './loads/loads-and-tags.js'
 
 type Call = (cache: Cache) => Promise<unknown>
 

@@ -1,7 +1,7 @@
 /** Discovers the other servers in a Redis Cluster or Sentinel deployment from a single address. */
 
+import type { NodeAddress } from '../../redis/transport/addresses/node-address.js'
 import { connect } from '../../redis/transport/connect.js'
-import type { NodeAddress } from '../../redis/transport/node-address.js'
 import { announcedAddress } from '../../redis/transport/topology/announced-address.js'
 import type { NetworkTransport } from '../../redis/transport/transport.js'
 import type { Servers } from '../survey/sample.js'

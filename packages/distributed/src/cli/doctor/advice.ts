@@ -1,5 +1,5 @@
 /** Builds the commands that `doctor` suggests. Each text ends with its command, so that it's easy to copy. */
-import { splitNodeList, withoutUrlPasswords } from '../../redis/transport/node-url.js'
+import { splitNodeList, withoutUrlPasswords } from '../../redis/transport/addresses/node-url.js'
 import type { Connection } from '../connection.js'
 import { shellOption, shellWord } from '../shell.js'
 

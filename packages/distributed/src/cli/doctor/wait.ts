@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { FOREVER, parseDurationOrZero } from '@mtaio/core/engine'
 import { CacheConfigError } from '@mtaio/exceptions'
-import { parseNodes } from '../../redis/transport/node-address.js'
+import { parseNodes } from '../../redis/transport/addresses/node-address.js'
 import type { Connection } from '../connection.js'
 import { describeError, quote, warn } from '../terminal.js'
 import { type Finding, findingsOf, isUnhealthy, problem } from './finding.js'

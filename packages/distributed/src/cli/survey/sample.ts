@@ -1,7 +1,7 @@
 /** Read-only, time-limited key sampling, for checks that don't need an exact result. */
 import type { Clock } from '@mtaio/core'
 import { expiryIn, hasVersion, isTombstone, OWNER_AT, STAMPS_AT } from '../../redis/format/envelope.js'
-import { type Command, type Reply, stringsOf, textOf } from '../../redis/transport/reply.js'
+import { type Command, type Reply, stringsOf, textOf } from '../../redis/transport/protocol/reply.js'
 import { request, type Transport } from '../../redis/transport/transport.js'
 
 /** The servers to query, and the transport and timeout to use. */

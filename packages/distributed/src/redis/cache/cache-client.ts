@@ -2,7 +2,7 @@
 import type { Duration } from '@mtaio/core'
 import { refuseExtraArguments } from '@mtaio/core/engine'
 import { CacheConnectionError } from '@mtaio/exceptions'
-import type { NodeInput } from '../transport/node-address.js'
+import type { NodeInput } from '../transport/addresses/node-address.js'
 import { DistributedCache } from './distributed-cache.js'
 import type { DistributedCacheOptions } from './options.js'
 

@@ -2,7 +2,7 @@
  * What a migration has learned about a cache. The evidence disappears as records are converted and keys expire, so the
  * findings are kept on the servers until the migration is done. A second run then decides as the first one would have.
  */
-import { type Command, type Reply, textOf } from '../transport/reply.js'
+import { type Command, type Reply, textOf } from '../transport/protocol/reply.js'
 
 /**
  * - `'format-0'`, `'format-1'`: The cache has definitely been used in that format.

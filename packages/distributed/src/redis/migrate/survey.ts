@@ -7,9 +7,9 @@ import { CHECKED, checkedKeyOf, isCurrentState, isOldState } from '../format/old
 import type { Version } from '../format/version.js'
 import type { Replica } from '../per-server/replica.js'
 import { scanServer } from '../replicas/repair/scan.js'
-import { textOf } from '../transport/reply.js'
+import { textOf } from '../transport/protocol/reply.js'
 import { format0KeysOn } from './cleanup.js'
-import { Origin, originOf } from './format-1-timestamps.js'
+import { Origin, originOf } from './formats/format-1-timestamps.js'
 import { recordsUnder, timestampsAmong } from './pages.js'
 import { type MigrationRun, PAGE } from './run.js'
 

@@ -3,7 +3,7 @@
  * as far as hash slots allow, because some services bill per command.
  */
 import { unexpectedReplyError } from '../transport/errors.js'
-import type { Command } from '../transport/reply.js'
+import type { Command } from '../transport/protocol/reply.js'
 import type { CommandResult, SendOptions } from '../transport/transport.js'
 import type { KeyLayout } from './key-layout.js'
 

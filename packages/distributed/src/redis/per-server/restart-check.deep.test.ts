@@ -8,7 +8,7 @@ import { command } from '#kit/servers/redis-topologies.js'
 import { startRestartable } from '#kit/servers/restartable-server.js'
 import { KeySpace } from '../format/keys.js'
 import type { RedisStore } from '../store/redis-store.js'
-import { stringsOf, textOf } from '../transport/reply.js'
+import { stringsOf, textOf } from '../transport/protocol/reply.js'
 import type { Fetch, Fetched } from './commands/fetch.js'
 
 const SOON = { timeout: 20_000, interval: 20 }

@@ -3,8 +3,8 @@ import { Redis } from 'ioredis'
 import { expect, it, onTestFinished } from 'vitest'
 import { FaultProxy } from '#kit/faults/fault-proxy.js'
 import { startNodes } from '#kit/servers/started-nodes.js'
+import { parseNodes } from './addresses/node-address.js'
 import { connect } from './connect.js'
-import { parseNodes } from './node-address.js'
 import { request } from './transport.js'
 
 it("closing rejects the unanswered commands on a user's client with CLOSED before they time out", async () => {

@@ -1,7 +1,7 @@
 /** Creates the production transport, which uses sockets or user-supplied clients, and the clock for its deadlines. */
 import type { Clock } from '@mtaio/core'
-import { LoopClock } from '../../shared-cache/loop-clock.js'
-import type { NodeAddress } from './node-address.js'
+import { LoopClock } from '../../shared-cache/process/loop-clock.js'
+import type { NodeAddress } from './addresses/node-address.js'
 import { RespTransport } from './resp-transport.js'
 import type { NetworkTransport } from './transport.js'
 

@@ -6,7 +6,7 @@ import type { CacheError } from '@mtaio/exceptions'
 import type { CommandTracker } from './command-tracker.js'
 import { closedError } from './errors.js'
 import type { PendingReply } from './pending-reply.js'
-import type { Command } from './reply.js'
+import type { Command } from './protocol/reply.js'
 import type { Topology } from './topology/topology.js'
 import type { PushConnection, PushListener, ReplyHandler, SendOptions } from './transport.js'
 

@@ -6,11 +6,11 @@
  */
 import type { Clock } from '@mtaio/core'
 import { slotUnder } from '../format/slot.js'
+import type { NodeAddress } from './addresses/node-address.js'
 import { CommandTracker } from './command-tracker.js'
 import { closedError } from './errors.js'
-import type { NodeAddress } from './node-address.js'
 import { NodePushes } from './node-pushes.js'
-import type { Command } from './reply.js'
+import type { Command } from './protocol/reply.js'
 import { NodeTopologies } from './topology/node-topologies.js'
 import type { Topology } from './topology/topology.js'
 import {

@@ -2,8 +2,8 @@ import { once } from 'node:events'
 import { type AddressInfo, createServer, type Socket } from 'node:net'
 import { ManualClock } from '@mtaio/core/testing'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
+import { parseNodes } from './addresses/node-address.js'
 import { CommandTracker } from './command-tracker.js'
-import { parseNodes } from './node-address.js'
 import { SizeLimit } from './size-limit.js'
 
 const MB = 1_000_000

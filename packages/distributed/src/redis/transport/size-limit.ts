@@ -4,9 +4,9 @@
  * it.
  */
 import type { CacheError } from '@mtaio/exceptions'
+import type { NodeAddress } from './addresses/node-address.js'
 import type { CommandTracker } from './command-tracker.js'
 import { tooLargeError } from './errors.js'
-import type { NodeAddress } from './node-address.js'
 import type { PendingReply } from './pending-reply.js'
 import { SideConnection } from './side-connection.js'
 

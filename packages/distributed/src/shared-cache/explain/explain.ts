@@ -4,7 +4,7 @@ import { CacheSerializationError } from '@mtaio/exceptions'
 import type { StoreCall, StoredEntry } from '../../store/cache-store.js'
 import type { KeyReport, ReportOptions } from '../../store/key-report.js'
 import type { Entries } from '../entries.js'
-import { stateOf } from '../internals.js'
+import { stateOf } from '../interop/internals.js'
 import { type Explanation, explanationOf } from './explanation.js'
 
 export const EVERYTHING: ReportOptions = { withValue: true, withReplicas: true }

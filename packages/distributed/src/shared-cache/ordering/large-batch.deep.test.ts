@@ -4,7 +4,7 @@ import { TTLCache } from '@mtaio/core'
 import { expect, it } from 'vitest'
 import { openGatedCache, randomBelow, turnsOfTheLoop } from '#kit/faults/gated-store.js'
 import { CHUNK_SIZE } from '../batch.js'
-import { stateOf } from '../internals.js'
+import { stateOf } from '../interop/internals.js'
 
 const FILLERS = Array.from({ length: 2 * CHUNK_SIZE + 50 }, (_, i) => `filler${i}`)
 const KEYS = ['a1', 'a2', 'b1', 'b2']

@@ -4,7 +4,7 @@
  */
 import type { CancelTimer, Clock } from '@mtaio/core'
 import { type CacheError, CacheTimeoutError } from '@mtaio/exceptions'
-import type { SqliteRetryQueue } from '../entries/retry-queue.js'
+import type { SqliteRetryQueue } from '../entries/retries/retry-queue.js'
 import type { CacheFile } from '../file/cache-file.js'
 import type { JobQueue } from '../file/job-queue.js'
 import type { Housekeeping } from './housekeeping.js'

@@ -10,7 +10,7 @@
  * it may hold sessions.
  */
 import type { CacheError } from '@mtaio/exceptions'
-import type { SqliteRetryQueue } from '../entries/retry-queue.js'
+import type { SqliteRetryQueue } from '../entries/retries/retry-queue.js'
 import type { CacheFile } from '../file/cache-file.js'
 import type { Database } from '../file/database.js'
 import type { DiskShare } from '../file/disk-share.js'

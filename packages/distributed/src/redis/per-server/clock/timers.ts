@@ -1,6 +1,6 @@
 /** Pauses and deadlines for work that a caller awaits. Unlike the clock's own timers, these keep the process alive. */
 import type { Clock } from '@mtaio/core'
-import { PROCESS } from '../../../shared-cache/keep-alive.js'
+import { PROCESS } from '../../../shared-cache/process/keep-alive.js'
 
 export class Timers {
   constructor(private readonly clock: Required<Clock>) {}

@@ -1,5 +1,5 @@
 /** Sends maintenance commands, which use the server's probe deadline. */
-import type { Command } from '../../transport/reply.js'
+import type { Command } from '../../transport/protocol/reply.js'
 import type { CommandResult, RemoteServer } from '../remote-server.js'
 
 /** Sends a command that keeps no process alive. */

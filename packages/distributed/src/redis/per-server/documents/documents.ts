@@ -10,7 +10,7 @@ import { DELETION, encodeRecord, hasVersion, STAMPS_AT, VERSION_AT } from '../..
 import { KeySpace } from '../../format/keys.js'
 import { NO_MARKERS, Opcode } from '../../format/script-arguments.js'
 import { copyVersion, makeVersion, NO_VERSION, timeOf } from '../../format/version.js'
-import type { Reply } from '../../transport/reply.js'
+import type { Reply } from '../../transport/protocol/reply.js'
 import type { Replica } from '../replica.js'
 
 export interface Document {

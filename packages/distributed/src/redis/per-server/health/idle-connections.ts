@@ -2,8 +2,8 @@
  * Detects connections that have been idle for so long that a load balancer may have silently dropped them. In a Redis
  * Cluster, each master has its own connection, so each is tracked separately.
  */
-import { firstKeyOf } from '../../transport/command-keys.js'
-import type { Command } from '../../transport/reply.js'
+import { firstKeyOf } from '../../transport/protocol/command-keys.js'
+import type { Command } from '../../transport/protocol/reply.js'
 import type { Transport } from '../../transport/transport.js'
 import type { ClusterClock } from '../clock/cluster-clock.js'
 

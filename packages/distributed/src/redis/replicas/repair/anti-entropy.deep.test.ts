@@ -7,7 +7,7 @@ import { requireRedis, startRedisServer } from '#kit/servers/redis-server.js'
 import { command } from '#kit/servers/redis-topologies.js'
 import type { DistributedCache } from '../../cache/distributed-cache.js'
 import type { RedisStore } from '../../store/redis-store.js'
-import { stringsOf, textOf } from '../../transport/reply.js'
+import { stringsOf, textOf } from '../../transport/protocol/reply.js'
 import { requestResync } from '../missed-write-notes/resync.js'
 import type { ReplicaSet } from '../replica-set.js'
 

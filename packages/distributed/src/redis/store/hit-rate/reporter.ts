@@ -5,7 +5,7 @@
 import { LONG_AGO } from '@mtaio/core/engine'
 import type { ReplicaSet } from '../../replicas/replica-set.js'
 import { isTransient } from '../../transport/errors.js'
-import { textOf } from '../../transport/reply.js'
+import { textOf } from '../../transport/protocol/reply.js'
 import { request } from '../../transport/transport.js'
 import { decodeReports, encodeReports, type HitReport, MAX_REPORTS, REPORT_LIFE, reportsKeyOf } from './reports.js'
 

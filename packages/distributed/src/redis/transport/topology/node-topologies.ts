@@ -7,17 +7,17 @@
  */
 import { CacheConfigError, type CacheError } from '@mtaio/exceptions'
 import type { HashingPolicy } from '../../format/slot.js'
+import type { NodeAddress } from '../addresses/node-address.js'
+import { isSlottedClient, keyPrefixOf } from '../addresses/redis-client.js'
 import type { CommandTracker } from '../command-tracker.js'
-import type { NodeAddress } from '../node-address.js'
-import { isSlottedClient, keyPrefixOf } from '../redis-client.js'
 import type { SendOptions } from '../transport.js'
-import { RedisCluster } from './cluster.js'
+import { RedisCluster } from './cluster/cluster.js'
 import { TopologyDetector } from './detection.js'
 import type { Finding } from './probe.js'
 import { SentinelMaster } from './sentinel.js'
 import { SingleServer } from './single-server.js'
 import type { Dispatcher, Topology, TopologyContext } from './topology.js'
-import { UserCluster } from './user-cluster.js'
+import { UserCluster } from './user-clients/user-cluster.js'
 
 export interface NodeEvents {
   onConnected(node: string): void

@@ -5,11 +5,11 @@
  * @see Redis Sentinel client specification
  */
 import { CacheConfigError, CacheConnectionError, type CacheError } from '@mtaio/exceptions'
+import type { NodeAddress, SentinelAddresses } from '../addresses/node-address.js'
 import type { CommandTracker } from '../command-tracker.js'
 import { Endpoint } from '../endpoint.js'
 import { isTransient, topologyChangedError, unexpectedReplyError } from '../errors.js'
-import type { NodeAddress, SentinelAddresses } from '../node-address.js'
-import { type Command, fieldsOf, type Reply, textOf } from '../reply.js'
+import { type Command, fieldsOf, type Reply, textOf } from '../protocol/reply.js'
 import { SideConnection } from '../side-connection.js'
 import type { SendOptions } from '../transport.js'
 import { announcedAddress, isPort } from './announced-address.js'

@@ -1,0 +1,77 @@
+/** Notifies a near cache of changes made by any client, using one subscription per server. */
+
+import { LONG_AGO } from '@mtaio/core/engine'
+import type { ChangeFeed, ChangeListener } from '../../../store/cache-store.js'
+import { parseKey } from '../../format/keys.js'
+import type { Replica } from '../../per-server/replica.js'
+import type { ReplicaSet } from '../../replicas/replica-set.js'
+import { Subscription, type SubscriptionEvents } from './subscription.js'
+
+export class RedisFeed implements ChangeFeed, SubscriptionEvents {
+  #subscriptions: ReadonlyMap<Replica, Subscription> = new Map()
+
+  constructor(
+    private readonly replicas: ReplicaSet,
+    private readonly listener: ChangeListener,
+  ) {
+    replicas.notes.listeners.add(this.#onNotes)
+  }
+
+  /** Verifies all subscriptions. It first adds and closes subscriptions if servers were added or removed. */
+  async verify(isRoutine = false): Promise<Error | undefined> {
+    const { replicas } = this
+    const servers = replicas.all
+    // Poll for other clients' reports that a server has missed writes. Calls to the store normally trigger this poll,
+    // but there are none while the near cache serves every read.
+    if (replicas.readiness.isReady) replicas.notes.refresh()
+    const before = this.#subscriptions
+    this.#subscriptions = new Map(
+      servers.map((each) => [each, before.get(each) ?? new Subscription(replicas, each, this)]),
+    )
+    for (const [replica, subscription] of before) if (!this.#subscriptions.has(replica)) subscription.close()
+    const subscriptions = [...this.#subscriptions.values()]
+    const verified = subscriptions.map((subscription) => subscription.verify(isRoutine))
+    // Servers that are down are not waited for.
+    await Promise.all(verified.filter((_, i) => servers[i]!.isUp))
+    return subscriptions.find(({ refusal }) => refusal !== undefined)?.refusal
+  }
+
+  close(): void {
+    this.replicas.notes.listeners.delete(this.#onNotes)
+    for (const subscription of this.#subscriptions.values()) subscription.close()
+  }
+
+  onVerified(isGap: boolean): void {
+    // The near cache is only as current as the subscription that's furthest behind. Ignore servers that are down,
+    // because they aren't being read.
+    const read = this.replicas.all.filter(({ isUp }) => isUp)
+    const until = Math.min(...read.map((replica) => this.#subscriptions.get(replica)?.completeUntil ?? LONG_AGO))
+    this.listener.onVerified(Number.isFinite(until) ? until : LONG_AGO, isGap)
+  }
+
+  onChanged(keys: readonly string[] | undefined): void {
+    if (keys === undefined) this.listener.onClear('')
+    else for (const key of keys) this.#changed(key)
+  }
+
+  onRefused(error: Error): void {
+    this.listener.onRefused(error)
+  }
+
+  /**
+   * Clears the near cache on learning that a server has missed changes, because stale entries may already have been
+   * read from it. A brief outage doesn't need this: the server reports the queued changes as they're delivered.
+   */
+  readonly #onNotes = (isNews: boolean): void => {
+    if (isNews) this.listener.onClear('')
+  }
+
+  #changed(key: string): void {
+    const { listener } = this
+    const { root } = this.replicas.deps
+    const parsed = parseKey(root, key)
+    if (parsed?.kind === 'entry') listener.onKey(parsed.path, parsed.name)
+    else if (parsed?.kind === 'clear') listener.onClear(parsed.path)
+    else if (parsed !== undefined) listener.onTag(parsed.path, parsed.name)
+  }
+}

@@ -1,0 +1,212 @@
+import { CacheConnectionError, CacheTimeoutError } from '@mtaio/exceptions'
+import { DELETION, isGap, isTombstone, NUMBER_CODEC } from '../../format/envelope.js'
+import type { KeySpace } from '../../format/keys.js'
+import { hasSameVersion } from '../../format/record-status.js'
+import { compareVersions, type Version } from '../../format/version.js'
+import type { Write } from '../../per-server/format.js'
+import type { OperationContext } from '../../per-server/operation-context.js'
+import type { RedisLookup } from '../../per-server/redis-lookup.js'
+import { readAllReplicas } from '../../replicas/reads/quorum-read.js'
+import type { ReplicaSet } from '../../replicas/replica-set.js'
+import { replicate, type WriteRequest } from '../../replicas/writes/quorum-write.js'
+import { partOf, type RedisContext } from '../context.js'
+import { HEADER_ONLY, readEntry } from '../reads.js'
+import { buildRecordWrite } from '../writes/new-record.js'
+import { queueDeletion, queueForUnreachableOwners, queueTombstone } from './retry-deletions.js'
+
+/**
+ * The fraction of a deletion's remaining time that's reserved for writing the tombstone, unless a slow network needs
+ * more.
+ */
+const WRITE_FRACTION = 1 / 8
+
+/**
+ * Implements `delete`. If the key is deleted but its read fails, neither result is safe: `false` would deny a deletion,
+ * and `true` could accept a made-up token. Standalone replicas return `false`, because one failing server can cause that.
+ *
+ * @throws CacheConnectionError with the code `'UNKNOWN_OUTCOME'` in that case
+ */
+export async function deleteEntry(
+  context: RedisContext,
+  space: KeySpace,
+  name: string,
+  call: OperationContext,
+): Promise<boolean> {
+  const wasLive = await removeEntry(context, space, name, call)
+  if (wasLive !== undefined || context.replicas.all.length > 1) return wasLive ?? false
+  const text =
+    'the key was deleted, but it is not known whether it had a value, because the read before the deletion failed; if the server is just slow, raise operationTimeout'
+  throw new CacheConnectionError(text, { key: name, code: 'UNKNOWN_OUTCOME' })
+}
+
+/**
+ * Deletes a key and returns whether it held a live entry. The key is read first, so that the result is correct even if
+ * the write is retried. If only the read fails, the key is still deleted, but the result is `undefined`. If another write
+ * changes the entry after their reads, concurrent deletions can all return `true`. Only `take` has one winner.
+ *
+ * @param isWanted - receives the result of the read, and returns `false` to skip the deletion
+ */
+export async function removeEntry(
+  context: RedisContext,
+  space: KeySpace,
+  name: string,
+  call: OperationContext,
+  isWanted?: (found: RedisLookup) => boolean | Promise<boolean>,
+): Promise<boolean | undefined> {
+  const { replicas, sweeper } = context
+  try {
+    const forRead = { ...call, deadline: call.deadline - timeForWrite(replicas, call) }
+    // Wait for the servers' time, because a version based on the local clock could be off by hours.
+    const ready = replicas.readiness.wait(call)
+    if (ready !== undefined) await ready
+    const found = await readEntry(context, space, name, HEADER_ONLY, forRead).catch(ignore)
+    if (found === undefined) {
+      await replicate(replicas, deletionOf(replicas, space, name), call)
+      return undefined
+    }
+    if (isWanted !== undefined && !(await isWanted(found))) return false
+    sweeper.noteReplaced(space, found.entry)
+    if (found.isLive) return await deleteLive(replicas, space, name, found, call)
+    await replicate(replicas, { ...deletionOf(replicas, space, name), isAbsent: isAbsentEverywhere(found) }, call)
+    return found.error !== undefined
+  } catch (error) {
+    if (isFullOnlyServer(replicas, error) && (await isGone(context, space, name, call))) {
+      queueTombstone(replicas, replicas.all[0]!, space.keyOf(name))
+    } else queueDeletion(replicas, space, name, error)
+    throw error
+  }
+}
+
+/**
+ * Deletes a key's previous value after a write to it was rejected. If the key has no value, no tombstone is written, so
+ * that a server that's out of memory doesn't keep growing.
+ */
+export async function removeIfPresent(
+  context: RedisContext,
+  space: KeySpace,
+  name: string,
+  call: OperationContext,
+): Promise<boolean> {
+  const { replicas } = context
+  // Without a tombstone, a running load could store the value that the rejected write has outdated. This goes first, so
+  // that the read below finds any value that was stored in the meantime. If it fails, that value must still be deleted.
+  if (replicas.all.length === 1 && replicas.all[0]!.isUp && replicas.time.isKnown)
+    await context.keyFences.add(space, name, partOf(replicas, call, 1 / 2))
+  const wasLive = await removeEntry(context, space, name, call, (found) => {
+    if (mayHoldValue(found)) return true
+    queueForUnreachableOwners(replicas, space, name, found)
+    return false
+  })
+  return wasLive === true
+}
+
+/**
+ * Whether the cache's only server is out of memory. In that state, Upstash deletes the value but rejects the tombstone.
+ * That's only tolerable with a single server, because another replica would restore the value.
+ */
+function isFullOnlyServer({ all }: ReplicaSet, error: unknown): boolean {
+  return all.length === 1 && error instanceof CacheConnectionError && error.code === 'OOM'
+}
+
+async function isGone(context: RedisContext, space: KeySpace, name: string, call: OperationContext): Promise<boolean> {
+  const found = await readEntry(context, space, name, HEADER_ONLY, call).catch(ignore)
+  return found !== undefined && !holdsValue(found)
+}
+
+/**
+ * Returns how many ms of a deletion's timeout to reserve for writing the tombstone. The read that comes first gets all
+ * the rest, so that it can wait out a server stall for as long as possible.
+ */
+function timeForWrite(replicas: ReplicaSet, { deadline }: OperationContext): number {
+  const left = deadline - replicas.deps.clock.now()
+  let time = left * WRITE_FRACTION
+  for (const replica of replicas.all) time = Math.max(time, replica.slowAfter())
+  return Math.min(time, left / 2)
+}
+
+function ignore(): undefined {}
+
+/**
+ * A shared error instance, because an overloaded client defers thousands of deletions and each stack trace takes
+ * kilobytes.
+ */
+let noTimeError: CacheTimeoutError | undefined
+
+/**
+ * Queues the deletion of a key's previous value after a failed write, and rejects with a timeout. Used when the
+ * deadline has already passed, since sending the deletion now would add to the overload that caused the delay.
+ */
+export function deferRemoval(replicas: ReplicaSet, space: KeySpace, name: string): Promise<never> {
+  if (noTimeError === undefined) {
+    noTimeError = new CacheTimeoutError('the deletion timed out before it could be sent, and was queued for retry')
+    // The error is never freed, and its stack frames would keep the first caller's cache in memory, even after `close`.
+    noTimeError.stack = String(noTimeError)
+  }
+  queueDeletion(replicas, space, name, noTimeError)
+  return Promise.reject(noTimeError)
+}
+
+/** Whether a read has found anything but a tombstone. */
+function holdsValue({ record, error }: RedisLookup): boolean {
+  return error !== undefined || record?.isTombstone === false
+}
+
+/**
+ * Whether a read found a value or a *gap*: a placeholder for a value that's held by another, possibly unreachable,
+ * server.
+ */
+function mayHoldValue(found: RedisLookup): boolean {
+  return holdsValue(found) || (found.record !== undefined && isGap(found.record.bytes))
+}
+
+/**
+ * Whether no replica that was read has a live value. Even an outdated one counts, because it can be incremented past the
+ * others' tombstones.
+ */
+function isAbsentEverywhere({ state, record: newest, responses }: RedisLookup): boolean {
+  const hasLapsed = state === 'stale' || state === 'expired' || state === 'invalidated'
+  return responses.every((response) => {
+    if (response.record === undefined) return true
+    return isTombstone(response.record) ? !isGap(response.record) : hasLapsed && hasSameVersion(response, newest!)
+  })
+}
+
+/** Returns a request that writes a tombstone with a new version. With `expected`, it fails if the key has changed. */
+function deletionOf(replicas: ReplicaSet, space: KeySpace, name: string, expected?: Version): WriteRequest {
+  const key = space.keyOf(name)
+  const make = (version: Version): Write => buildRecordWrite(replicas, space, key, DELETION, version, { expected })
+  return { kind: expected === undefined ? 'set' : 'change', space, name, version: replicas.time.nextVersion(), make }
+}
+
+/** Returns `false` if another client has deleted the entry first. */
+async function deleteLive(
+  replicas: ReplicaSet,
+  space: KeySpace,
+  name: string,
+  found: RedisLookup,
+  call: OperationContext,
+): Promise<boolean> {
+  // Increments of a tagged number derive their version from the previous one, so they can't overtake the deletion.
+  const isCounter = found.entry!.codec === NUMBER_CODEC && found.entry!.tags.length === 0
+  // Increments run on the first replica alone, so a counter's deletion needs its response even beyond the quorum.
+  // After a conflict, that replica also goes first. Otherwise, the incrementing client could learn a retry's future
+  // version from the others, and get past it before it arrives.
+  const first = {
+    ...deletionOf(replicas, space, name, found.version),
+    awaitsFirstReplica: isCounter,
+    isRepeatable: true,
+  }
+  const retry = (): WriteRequest => ({
+    ...deletionOf(replicas, space, name),
+    awaitsFirstReplica: isCounter,
+    isOrdered: isCounter,
+  })
+  const { kind, version, isOvertaken } = await replicate(replicas, first, call)
+  if (kind === 'stored') {
+    if (isOvertaken) await replicate(replicas, retry(), call)
+    return true
+  }
+  const now = await readAllReplicas(replicas, space, name, call)
+  await replicate(replicas, { ...retry(), isAbsent: isAbsentEverywhere(now) }, call)
+  return now.state !== 'deleted' || compareVersions(now.version, version) === 0
+}

@@ -1,0 +1,222 @@
+/**
+ * Implements `deleteByPrefix`. It first logs the prefix on every server, which stops matching in-flight loads from
+ * caching their results, and then scans for the entries and deletes them.
+ */
+
+import { type CacheError, CacheQuorumError } from '@mtaio/exceptions'
+import type { Invalidation, InvalidationProgress, StoreCall } from '../../../store/cache-store.js'
+import { FORMAT, hasVersion, isTombstone, OWNER_AT } from '../../format/envelope.js'
+import { type KeySpace, mayBeInternalKey } from '../../format/keys.js'
+import { decodeMarker } from '../../format/marker.js'
+import { requestHeader } from '../../per-server/commands/fetch.js'
+import type { OperationContext } from '../../per-server/operation-context.js'
+import type { RedisLookup } from '../../per-server/redis-lookup.js'
+import type { Replica } from '../../per-server/replica.js'
+import { quorumError } from '../../replicas/failures.js'
+import { askingAll, HEADER_BYTES, readRecord } from '../../replicas/reads/quorum-read.js'
+import { scan, scanServer } from '../../replicas/repair/scan.js'
+import type { ReplicaSet } from '../../replicas/replica-set.js'
+import { tryServersInOrder } from '../../replicas/retry.js'
+import { callOf, nextStepOf, type RedisContext } from '../context.js'
+import { fenceLoadsOn } from '../load-fences.js'
+import { ScanLease } from '../running-scans.js'
+import { removeEntry } from './deletion.js'
+import { RetryCutoff } from './retry-cutoff.js'
+import { isDeliverableLater } from './retry-deletions.js'
+
+export async function deleteByPrefix(
+  context: RedisContext,
+  space: KeySpace,
+  { prefix, onDeleted }: Extract<Invalidation, { kind: 'prefix' }>,
+  call: StoreCall,
+  progress: InvalidationProgress | undefined,
+): Promise<void> {
+  const { replicas } = context
+  // An unreachable server may hold the only copy of an entry, so it must be scanned when it recovers.
+  const away = new Set<Replica>()
+  const beganAt = replicas.time.clock.now()
+  const onMissed = (replica: Replica): void => {
+    if (!away.has(replica)) queueOn(replicas, replica, space, prefix, beganAt)
+    away.add(replica)
+  }
+  const remove = async (name: string, step: OperationContext): Promise<void> => {
+    const isWanted = (found: RedisLookup): boolean | Promise<boolean> =>
+      needsTombstone(space, name, found, away.size > 0) || mayHideValue(replicas, space, name, found, step)
+    if (await removeEntry(context, space, name, step, isWanted)) onDeleted(name)
+  }
+  let lease: ScanLease | undefined
+  try {
+    const first = callOf(replicas, call)
+    await replicas.readiness.waitToInvalidate(first)
+    if (replicas.all.length === 1) lease = new ScanLease(replicas, space, prefix)
+    await updateLease(replicas, lease, 'hold', first)
+    await fenceLoads(replicas, space, prefix, first, onMissed)
+    const visit = progress?.beginWalk() ?? ((_name, run) => run())
+    const seen = new Set<string>()
+    for await (const { keys } of scan(replicas, space.patternOf(prefix), () => nextStepOf(replicas, call), onMissed)) {
+      const names = [...new Set(keys.flatMap((key) => space.nameOf(key) ?? []))].filter((name) => !seen.has(name))
+      // Deduplicating only pays off with multiple standalone servers, where the scan returns an entry once per replica.
+      if (replicas.all.length > 1) for (const name of names) seen.add(name)
+      const step = nextStepOf(replicas, call)
+      await Promise.all(names.map((name) => visit(name, () => remove(name, step))))
+    }
+    // While the scan is listed, other clients' commits may delete entries for it, so that must end before the call does.
+    await updateLease(replicas, lease, 'end', nextStepOf(replicas, { ...call, signal: undefined }))
+  } catch (error) {
+    void lease?.end()
+    // Other operations aren't queued again after a quorum error, because the servers that responded have applied them.
+    // Here the error aborts the scan, so every server needs a retry.
+    const isUnfinished = isDeliverableLater(error) || error instanceof CacheQuorumError
+    if (isUnfinished) for (const replica of replicas.all) onMissed(replica)
+    throw error
+  }
+  if (away.size === 0) return
+  const storedOn = replicas.all.filter((replica) => !away.has(replica))
+  const partialWrite = { lacking: [...away], storedOn, needed: storedOn.length, time: replicas.time.now() }
+  await replicas.notePublisher.leave(partialWrite, nextStepOf(replicas, call))
+}
+
+/** @throws CacheError if the server can't be reached in time */
+async function updateLease(
+  replicas: ReplicaSet,
+  lease: ScanLease | undefined,
+  update: 'hold' | 'end',
+  call: OperationContext,
+): Promise<void> {
+  if (lease !== undefined) await tryServersInOrder(replicas, replicas.all, call, () => lease[update](call.deadline))
+}
+
+/**
+ * Whether a key found by the scan needs a tombstone. One that's already deleted normally doesn't, because in-flight
+ * loads for the prefix were blocked before the scan. Other caches' keys are left alone.
+ *
+ * @param isServerAway - true if a server is unreachable, since it may hold a value that's newer than the existing
+ *   tombstone
+ */
+function needsTombstone(space: KeySpace, name: string, { record, error }: RedisLookup, isServerAway: boolean): boolean {
+  if (error !== undefined) return !mayBeInternalKey(name)
+  // Delete the key even if no record was found, because the server that listed it may have just failed.
+  if (record === undefined) return !mayBeInternalKey(name)
+  return record.isTombstone ? isServerAway && !mayBeInternalKey(name) : record.owner === space.owner
+}
+
+/**
+ * Whether the read found a tombstone, but another replica may still have a value. A deletion that missed a server
+ * leaves no note if it came from `mtaio del`, or if its process exited first.
+ */
+async function mayHideValue(
+  replicas: ReplicaSet,
+  space: KeySpace,
+  name: string,
+  found: RedisLookup,
+  call: OperationContext,
+): Promise<boolean> {
+  if (!found.record?.isTombstone || mayBeInternalKey(name)) return false
+  const { replicationFactor } = call.quorums
+  const key = space.keyOf(name)
+  const request = { space, name, key, isHeaderOnly: true, skipsRepair: true }
+  const { responses } =
+    found.responses.length < replicationFactor ? await readRecord(replicas, request, askingAll(call)) : found
+  const values = responses.flatMap(({ record }) => (record === undefined || isTombstone(record) ? [] : [record]))
+  if (values.some((record) => belongsToAnotherCache(space, key, record))) return false
+  return values.length > 0 || responses.length < replicationFactor
+}
+
+/**
+ * Stops in-flight loads of matching keys from caching their results, by adding the prefix to each server's log of
+ * `deleteByPrefix` calls. This needs the same quorum as other invalidations. Servers that miss it receive it when they
+ * recover.
+ */
+async function fenceLoads(
+  replicas: ReplicaSet,
+  space: KeySpace,
+  prefix: string,
+  call: OperationContext,
+  onMissed: (replica: Replica) => void,
+): Promise<void> {
+  const { read, write, isStrict } = call.quorums
+  const needed = isStrict ? replicas.all.length - Math.min(read, write) + 1 : 1
+  const errors = new Map<string, CacheError>()
+  // Use the same sequence number on all servers, so that a load that saw this deletion on one recognizes it on the
+  // others.
+  const number = replicas.time.now() * 1000
+  const fence = async (replica: Replica): Promise<void> => {
+    try {
+      if (!replica.isUp && needed === 1 && replicas.all.some(({ isUp }) => isUp)) throw replica.failure
+      const maxWaitWhileDown = replicas.all.length > needed ? 0 : call.maxWaitWhileDown
+      await tryServersInOrder(replicas, [replica], { ...call, maxWaitWhileDown }, () =>
+        fenceLoadsOn(replicas, replica, space, prefix, number, call),
+      )
+    } catch (error) {
+      errors.set(replica.id, error as CacheError)
+      onMissed(replica)
+    }
+  }
+  await Promise.all(replicas.all.map(fence))
+  const done = replicas.all.length - errors.size
+  if (done < needed)
+    throw quorumError(
+      replicas,
+      `deleteByPrefix reached only ${done} of ${needed} required servers`,
+      needed,
+      done,
+      errors,
+    )
+}
+
+/**
+ * Queues a `deleteByPrefix` for a server that missed it, to run when the server recovers. Entries written after
+ * `beganAt` are kept.
+ */
+function queueOn(replicas: ReplicaSet, replica: Replica, space: KeySpace, prefix: string, beganAt: number): void {
+  const cutoff = new RetryCutoff(replicas, beganAt)
+  const start = space.keyOf(prefix)
+  const callNow = (): OperationContext => ({ ...replicas.backgroundCall(), maxWaitWhileDown: 0 })
+  const remove = async (key: string): Promise<void> => {
+    if (belongsToAnotherCache(space, key, await readHeaderDirectly(replica, key, callNow()))) return
+    const error = await cutoff.deleteOn(replica, key)
+    if (error !== undefined) throw error
+  }
+  const send = async (): Promise<CacheError | undefined> => {
+    try {
+      const unfenced = await fenceLoadsOn(replicas, replica, space, prefix, replicas.time.now() * 1000, callNow())
+      if (unfenced !== undefined) return unfenced
+      for await (const keys of scanServer(replicas, replica, space.patternOf(prefix), callNow)) {
+        await Promise.all(keys.map(remove))
+      }
+      return undefined
+    } catch (error) {
+      return error as CacheError
+    }
+  }
+  replica.retryQueue.add({
+    id: `${space.prefixLog}:${prefix}`,
+    beganAt,
+    space,
+    concerns: (key) => key.startsWith(start),
+    send,
+  })
+}
+
+/**
+ * Reads a record's header directly, because ordinary reads from this server are blocked until the queued deletion
+ * completes.
+ *
+ * @throws CacheError
+ */
+export async function readHeaderDirectly(
+  replica: Replica,
+  key: string,
+  call: OperationContext,
+): Promise<Uint8Array | null> {
+  const header = await requestHeader(replica, { key, headerBytes: HEADER_BYTES, deadline: call.deadline })
+  if (header instanceof Error) throw header
+  return header
+}
+
+export function belongsToAnotherCache(space: KeySpace, key: string, header: Uint8Array | null): boolean {
+  // Rule out tag and namespace markers first, because their leading checksum can look like a record header.
+  if (header !== null && decodeMarker(header) !== null) return true
+  if (header?.[0] === FORMAT && header.length > OWNER_AT) return header[OWNER_AT] !== space.owner
+  return (header === null || !hasVersion(header)) && mayBeInternalKey(space.nameOf(key) ?? '')
+}

@@ -1,0 +1,99 @@
+/**
+ * Chooses the version for a failed deletion or invalidation (a *change*) that's retried later. The version acts as a
+ * cutoff: older records are removed. The retry must remove everything stored before the failure, and should keep what
+ * other clients have stored since.
+ *
+ * The time of the failure isn't always a sufficient cutoff, because after a `clear` or another failed change, clients
+ * timestamp their writes up to `MAX_LEAD` ms in the future. The retry normally starts with the time of the failure. If
+ * the server reports a newer record, the retry is resent with a cutoff up to `MAX_LEAD` ms later. The cutoff stays below
+ * that record if it was provably written after the failure.
+ */
+import type { CacheError } from '@mtaio/exceptions'
+import {
+  compareVersions,
+  hasActualTimestamp,
+  MAX_COUNTER,
+  makeVersion,
+  timeOf,
+  type Version,
+  writerOf,
+} from '../../format/version.js'
+import { MAX_DISAGREEMENT, MAX_LEAD } from '../../per-server/clock/cluster-clock.js'
+import { versionOfFailure } from '../../per-server/clock/version-of-failure.js'
+import type { Failure, Write, WriteOutcome } from '../../per-server/format.js'
+import type { Replica } from '../../per-server/replica.js'
+import { buildTombstoneWrite } from '../../replicas/removal.js'
+import type { ReplicaSet } from '../../replicas/replica-set.js'
+
+/**
+ * A deletion or invalidation is resent if the server reports a newer version. That doesn't keep happening, so a few
+ * attempts are enough.
+ */
+const MAX_ATTEMPTS = 5
+
+export class RetryCutoff {
+  /** Returns a version that's newer than anything any client wrote before the failure. */
+  readonly limit: () => Version
+  /** When the change failed, in ms on the machine's monotonic clock. */
+  readonly #failedAt: number
+  /**
+   * The version of this client's newest `set` that failed with an unknown outcome. That write may still reach a server
+   * late, so the retry must cover it even though no server reports it yet.
+   */
+  readonly #inFlight: Version | undefined
+
+  /**
+   * @param failedAt - the cutoff time. For a long operation such as `deleteByPrefix`, pass its start time, so that the
+   *   retry keeps entries written while it ran.
+   */
+  constructor(
+    private readonly replicas: ReplicaSet,
+    failedAt = replicas.time.clock.now(),
+  ) {
+    this.#failedAt = failedAt
+    this.#inFlight = replicas.newestFailedWrite
+    // Add 1 ms to also exceed versions that are exactly `MAX_LEAD` ms ahead and have a higher tie-breaking counter.
+    this.limit = versionOfFailure(replicas.time, MAX_LEAD + 1)
+  }
+
+  async sendTo(replica: Replica, make: (version: Version) => Write): Promise<WriteOutcome | Failure> {
+    const { time, random } = this.replicas.deps
+    const failedAt = Math.floor(time.timeAt(this.#failedAt))
+    // Put a random client ID in the version, so that it differs on each delivery attempt. If an invalidation repeated
+    // its version, the server would ignore it as a duplicate, without reporting newer records.
+    let version = makeVersion(failedAt, 0, Math.floor(random() * 2 ** 32))
+    // If one of this client's failed writes has a timestamp after the cutoff, it could arrive late and undo this
+    // deletion or invalidation. Use the highest allowed version to prevent that.
+    if (this.#inFlight !== undefined && timeOf(this.#inFlight) > failedAt) version = this.limit()
+    for (let attempt = 1; ; attempt++) {
+      const outcome = await replica.apply(make(version))
+      if ('error' in outcome || attempt === MAX_ATTEMPTS) return outcome
+      if (outcome.kind !== 'newer') return outcome
+      const next = this.#versionAgainst(outcome.version, failedAt)
+      if (compareVersions(next, version) <= 0) return outcome
+      version = next
+    }
+  }
+
+  /** Writes a tombstone for the key to one replica. Resolves to an error on failure. */
+  async deleteOn(replica: Replica, key: string): Promise<CacheError | undefined> {
+    const outcome = await this.sendTo(replica, (version) => buildTombstoneWrite(this.replicas, key, version))
+    return 'error' in outcome ? outcome.error : undefined
+  }
+
+  /**
+   * Returns the version to retry with after the server has reported a newer one.
+   *
+   * @param newer - the version of the key's record or, for a tag, of its newest record. Even if that record was written
+   *   after the failure, the tag's other records may still need invalidating.
+   */
+  #versionAgainst(newer: Version, failedAt: number): Version {
+    const limit = this.limit()
+    const { writer } = this.replicas.time
+    // Another client's estimate of the time may be ahead of ours, which makes an earlier write look later.
+    const margin = writerOf(newer) === writer ? 0 : MAX_DISAGREEMENT
+    const isLater = timeOf(newer) > failedAt + margin && hasActualTimestamp(newer)
+    if (!isLater || compareVersions(newer, limit) > 0) return limit
+    return makeVersion(timeOf(newer) - 1, MAX_COUNTER, writer)
+  }
+}

@@ -1,0 +1,187 @@
+/**
+ * Conditional writes that are based on a read, and apply only if the key hasn't changed since. See
+ * `../../format/version.ts` for how they're ordered.
+ */
+
+import type { Lifetime, StoredEntry } from '../../../store/cache-store.js'
+import { DELETION, encodeRecord, NO_TAGS, NUMBER_CODEC } from '../../format/envelope.js'
+import type { KeySpace } from '../../format/keys.js'
+import { Flag, type MarkerGroup, Opcode } from '../../format/script-arguments.js'
+import {
+  compareVersions,
+  incrementedVersionOf,
+  isWithinRenewals,
+  newest,
+  replicatedRenewalOf,
+  successorOf,
+  type Version,
+  versionAt,
+} from '../../format/version.js'
+import { ServerSideFence } from '../../per-server/fence.js'
+import type { Write } from '../../per-server/format.js'
+import type { OperationContext } from '../../per-server/operation-context.js'
+import type { RedisLookup } from '../../per-server/redis-lookup.js'
+import { readAllReplicas } from '../../replicas/reads/quorum-read.js'
+import type { ReplicaSet } from '../../replicas/replica-set.js'
+import { applyOnCoordinator } from '../../replicas/writes/conditional-write.js'
+import { replicate, type WriteResult } from '../../replicas/writes/quorum-write.js'
+import { buildRecordWrite, replicateFromCoordinator } from './new-record.js'
+import { TakeReceipt } from './take-receipt.js'
+
+/**
+ * How many times a conditional write is retried when its only conflict is a TTL renewal. Without a limit, a constantly
+ * renewed key would keep the call busy until it times out.
+ */
+export const MAX_RENEWALS_PASSED = 5
+
+/**
+ * Returns the script flags for a write or check that depends on a read. If the live entry that it found has gone, it may
+ * have been replaced or deleted first, so that's a conflict. A standalone replica may just never have received it.
+ */
+export function flagsAfter(replicas: ReplicaSet, found: RedisLookup): number {
+  return found.isLive && replicas.all.length === 1 ? Flag.NEEDS_RECORD : 0
+}
+
+export async function replace(
+  replicas: ReplicaSet,
+  space: KeySpace,
+  name: string,
+  entry: StoredEntry | undefined,
+  found: RedisLookup,
+  call: OperationContext,
+): Promise<boolean> {
+  const key = space.keyOf(name)
+  // An entry computed from the previous value (a *derived* entry) must not overwrite later writes or survive that
+  // value's invalidation. If the previous value is stale, the only such operation is `expire`, which is recognized by
+  // its new entry having already expired.
+  const isExpiry = entry !== undefined && entry.expiresAt <= replicas.time.now()
+  const isDerived = entry !== undefined && found.entry !== undefined && (found.isLive || isExpiry)
+  const after = successorOf(
+    newestSeen(replicas, space, key, found, entry?.tags ?? NO_TAGS),
+    replicas.deps.random(),
+    isExpiry ? 'expiry' : 'change',
+  )
+  replicas.time.observe(after)
+  // Two clients that increment a counter concurrently could compute the same sum and the same `after` version. The
+  // second would mistake the first one's record for its own, and an increment would be lost. An untagged counter
+  // therefore gets a version that's unique to this client. A tagged counter keeps `after`, so that it stays older
+  // than later tag invalidations, and uses `Flag.ONCE` to treat an identical record as a conflict.
+  const isSum = isDerived && entry.codec === NUMBER_CODEC && !entry.seal && entry.expiresAt > replicas.time.now()
+  const isUntaggedSum = isSum && entry.tags.length === 0
+  let version = isDerived && !isUntaggedSum ? after : replicas.time.nextVersion()
+  if (isUntaggedSum && replicas.all.length === 1) version = incrementedVersionOf(after, version)
+  const flags = (isSum && version === after ? Flag.ONCE : 0) | flagsAfter(replicas, found)
+  const fence = isDerived ? new ServerSideFence(found, space, name, replicas.known, call.deadline) : undefined
+  const isReplicated = replicas.deps.quorums.replicationFactor > 1
+  const isTake = entry === undefined && found.isLive
+  const receipt = isTake && isReplicated ? new TakeReceipt(replicas, space, name, found.version, version) : undefined
+  for (let expected = found.version, passed = 0; ; passed++) {
+    const write = buildRecordWrite(replicas, space, key, entry ?? DELETION, version, { expected, fence, flags })
+    const request = { place: name, writes: [write], storeOn: receipt?.storeOn }
+    const [conflict] = (await applyOnCoordinator(replicas, request, call)) ?? []
+    if (conflict === undefined) {
+      await replicateFromCoordinator(replicas, space, name, write, call, receipt?.sendCopy)
+      return !receipt?.hasRivalWon
+    }
+    if ('version' in conflict) replicas.time.observe(conflict.version)
+    // Only deletions are retried after a concurrent TTL renewal. A replacement entry would bring back the old TTL.
+    const isRenewed = conflict.kind === 'newer' && isWithinRenewals(conflict.version, found.version)
+    const mayPass = entry === undefined && passed < MAX_RENEWALS_PASSED && isRenewed
+    if (conflict.kind !== 'newer') return false
+    // The replica that rejected the write may have a newer record than the one that was read. `readAllReplicas`
+    // propagates it to the others.
+    const later = mayPass || isReplicated ? await readAllReplicas(replicas, space, name, call) : undefined
+    if (mayPass && later?.isRenewalOf(found)) expected = later.version
+    else return false
+  }
+}
+
+export async function touch(
+  replicas: ReplicaSet,
+  space: KeySpace,
+  name: string,
+  lifetime: Lifetime,
+  found: RedisLookup,
+  call: OperationContext,
+): Promise<boolean> {
+  const record = found.entry!
+  const format = replicas.format
+  if (!format.canPatch(record) && !record.hasPayload) return false
+  const version =
+    replicas.deps.quorums.replicationFactor > 1
+      ? replicatedRenewalOf(found.version, record.expiresAt, lifetime.expiresAt)
+      : successorOf(found.version, replicas.deps.random(), 'renewal')
+  const markers = format.markersForWrite(space, space.keyOf(name), record.tags)
+  const { kind, isPartial } = await rewrite(
+    replicas,
+    space,
+    name,
+    found,
+    { entry: { ...record, ...lifetime }, version, markers },
+    call,
+  )
+  if (kind !== 'stored' || !isPartial) return kind === 'stored'
+  // Only the new header was sent, and some replica lacks the record that it belongs to. Trigger read repair to copy the
+  // whole record there.
+  return compareVersions((await readAllReplicas(replicas, space, name, call)).version, version) === 0
+}
+
+interface Rewrite {
+  /** The entry to store. Its payload and tags must match those of the entry that was read. */
+  readonly entry: StoredEntry
+  readonly version: Version
+  /**
+   * The tag and namespace markers to check for invalidations and keep alive, if only the record's header is replaced.
+   */
+  readonly markers: MarkerGroup
+}
+
+/** Stores the value that was read under a new version. If possible, only the record's header is replaced. */
+function rewrite(
+  replicas: ReplicaSet,
+  space: KeySpace,
+  name: string,
+  found: RedisLookup,
+  { entry, version, markers }: Rewrite,
+  call: OperationContext,
+): Promise<WriteResult> {
+  const key = space.keyOf(name)
+  const record = found.entry!
+  const expected = found.version
+  const make = (): Write => {
+    if (replicas.format.canPatch(record)) {
+      const envelope = encodeRecord(entry, version, space.placeOf(key), record)
+      return { action: Opcode.patch, key, envelope, ttl: replicas.ttlOf(entry), markers, expected }
+    }
+    const fence = new ServerSideFence(found, space, name, replicas.known, call.deadline)
+    return buildRecordWrite(replicas, space, key, entry, version, {
+      expected,
+      fence,
+      flags: flagsAfter(replicas, found),
+    })
+  }
+  return replicate(replicas, { kind: 'change', space, name, version, make }, call)
+}
+
+/**
+ * Returns the newest version that a read saw, among the key's record and the invalidations of its tags and namespaces.
+ * A write with a version just above this one supersedes all of those, but loses to any later write or invalidation.
+ */
+export function newestSeen(
+  replicas: ReplicaSet,
+  space: KeySpace,
+  key: string,
+  found: RedisLookup,
+  tags: readonly string[],
+): Version {
+  const format = replicas.format
+  const shared = format.keysToRead(space, key)
+  let seen = found.version
+  for (const marker of tags.length === 0 ? shared : [...shared, ...format.tagKeysToRead(space, tags)]) {
+    for (const response of found.responses) {
+      const { invalidated = 0, writer = 0 } = response.marker(marker) ?? {}
+      if (invalidated > 0) seen = newest(seen, versionAt(invalidated, writer))!
+    }
+  }
+  return seen
+}

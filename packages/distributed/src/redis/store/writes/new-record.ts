@@ -1,0 +1,86 @@
+/** Encodes entries as records and sends them to the replicas. */
+
+import type { StoredEntry } from '../../../store/cache-store.js'
+import { DELETION, VERSION_AT } from '../../format/envelope.js'
+import type { KeySpace } from '../../format/keys.js'
+import { INVALIDATION_TTL } from '../../format/marker.js'
+import { Flag, NO_MARKERS, Opcode } from '../../format/script-arguments.js'
+import { copyVersion, type Version } from '../../format/version.js'
+import type { Write } from '../../per-server/format.js'
+import type { OperationContext } from '../../per-server/operation-context.js'
+import type { ReplicaSet } from '../../replicas/replica-set.js'
+import { replicate, type WriteRequest, type WriteResult } from '../../replicas/writes/quorum-write.js'
+
+/**
+ * The write flags for `set`: `AS_COPY` for ordinary cached values, and `AS_ORIGINAL` for data that can't be reloaded,
+ * such as sessions. `REPLACES_ANYWAY` overwrites the previous record even if the new one has already been invalidated.
+ * `KEEPS_OLDER` keeps the previous record if the server has no memory for the new one.
+ */
+const AS_COPY = { flags: Flag.REPLACES_ANYWAY }
+const AS_ORIGINAL = { flags: Flag.REPLACES_ANYWAY | Flag.KEEPS_OLDER }
+
+/**
+ * Encodes an entry or `DELETION` as a record with the given version, and returns the write that stores it.
+ *
+ * @param watched - for a loaded value, extra tags that aren't stored with the entry. The write is rejected if one of
+ *   them was invalidated during the load.
+ */
+export function buildRecordWrite(
+  replicas: ReplicaSet,
+  space: KeySpace,
+  key: string,
+  entry: StoredEntry,
+  version: Version,
+  { expected, fence, flags }: Pick<Write, 'expected' | 'fence' | 'flags'>,
+  watched?: readonly string[],
+): Write {
+  const format = replicas.format
+  const isDeletion = entry === DELETION
+  return {
+    action: Opcode.store,
+    key,
+    envelope: format.encode(entry, version, space.placeOf(key)),
+    ttl: isDeletion ? INVALIDATION_TTL : replicas.ttlOf(entry),
+    markers: isDeletion ? NO_MARKERS : format.markersForWrite(space, key, entry.tags, watched),
+    expected,
+    fence,
+    flags,
+  }
+}
+
+/**
+ * Replicates a conditional write that one replica has already accepted. That replica has decided the outcome, so the
+ * conditions (`expected` and `fence`) are removed for the others.
+ */
+export async function replicateFromCoordinator(
+  replicas: ReplicaSet,
+  space: KeySpace,
+  name: string,
+  write: Write,
+  call: OperationContext,
+  send?: WriteRequest['send'],
+): Promise<void> {
+  if (replicas.all.length === 1) return
+  const version = copyVersion(write.envelope, VERSION_AT)
+  const copy = { ...write, expected: undefined, fence: undefined, flags: Flag.REPLACES_ANYWAY, isCopy: true }
+  await replicate(replicas, { kind: 'copy', space, name, version, make: () => copy, send }, call)
+}
+
+/**
+ * Stores an entry or a tombstone under a new version, without reading the key first.
+ *
+ * @param isOriginal - if true, a full server that refuses the record keeps the key's old value
+ */
+export function overwrite(
+  replicas: ReplicaSet,
+  space: KeySpace,
+  name: string,
+  entry: StoredEntry,
+  call: OperationContext,
+  isOriginal = false,
+): Promise<WriteResult> {
+  const key = space.keyOf(name)
+  const conditions = isOriginal ? AS_ORIGINAL : AS_COPY
+  const make = (version: Version): Write => buildRecordWrite(replicas, space, key, entry, version, conditions)
+  return replicate(replicas, { kind: 'set', space, name, version: replicas.time.nextVersion(), make }, call)
+}
