@@ -10,7 +10,7 @@ import { addedBytes } from './lib/bundle.mjs'
 import { commandLine } from './lib/command-line.mjs'
 import { install, prepare, root } from './lib/run.mjs'
 
-const PAGE = join(root, 'packages/core/src/adapters/README.md')
+const PAGE = join(root, 'packages/core/src/integrations/adapters/README.md')
 const BEGIN = '<!-- measured: scripts/adapters-page.mjs -->'
 const END = '<!-- end of what was measured -->'
 

@@ -11,7 +11,7 @@ import { measureCalls } from './queries/single-calls.js'
 
 /**
  * `texts` is the number of distinct SQL strings to send. It exceeds the limits in `shape.ts` and
- * `cacheability-analyzer.ts`, in `packages/core/src/query-cache`.
+ * `cacheability-analyzer.ts`, in `packages/core/src/integrations/query-cache`.
  */
 const FULL = {
   shop: {

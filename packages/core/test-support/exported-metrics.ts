@@ -2,8 +2,8 @@
 import { MeterProvider, MetricReader } from '@opentelemetry/sdk-metrics'
 import { Registry } from 'prom-client'
 import { onTestFinished } from 'vitest'
-import { type MeasuredCache, meterCaches } from '../src/telemetry/otel.js'
-import { collectCaches } from '../src/telemetry/prometheus.js'
+import { type MeasuredCache, meterCaches } from '../src/integrations/telemetry/otel.js'
+import { collectCaches } from '../src/integrations/telemetry/prometheus.js'
 
 /** Values by metric name and attributes, such as `cache_requests hit`. A histogram's value is its count. */
 export type Series = Record<string, number>

@@ -4,7 +4,7 @@
  */
 import { promisify } from 'node:util'
 import type { SessionData } from 'express-session'
-import { SessionStore } from '../../../packages/core/src/adapters/express-session.js'
+import { SessionStore } from '../../../packages/core/src/integrations/adapters/express-session.js'
 import type { Call } from '../recording/call.js'
 import type { RecordedClient } from '../recording/recorded-client.js'
 import type { CallStart } from '../recording/recorder.js'

@@ -1,4 +1,4 @@
-/** The adapters of `@mtaio/core` over a real cluster, which may be down. packages/core/src/adapters has the detailed tests. */
+/** The adapters of `@mtaio/core` over a real cluster, which may be down. packages/core/src/integrations/adapters has the detailed tests. */
 import { once } from 'node:events'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'

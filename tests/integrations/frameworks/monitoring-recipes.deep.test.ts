@@ -46,7 +46,7 @@ describe.each(['prom-client', '@prometheus-io/client'])('%s', (client) => {
 
 it.each([
   ['guide', `${blockWith('monitoring.md', 'traceCaches(')}return users`],
-  ['TSDoc', `${exampleWith('core/src/telemetry/otel.ts', 'showKey')}return cache`],
+  ['TSDoc', `${exampleWith('core/src/integrations/telemetry/otel.ts', 'showKey')}return cache`],
 ])('the tracing example in the %s keeps email addresses and tokens out of spans', async (source, code) => {
   const requireFromCore = createRequire(new URL('../../../packages/core/package.json', import.meta.url))
   const { trace } = requireFromCore('@opentelemetry/api')

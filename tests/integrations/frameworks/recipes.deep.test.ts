@@ -105,7 +105,7 @@ describe.each([
 
   it("KeyvStore's example clears only its own entries, and misses when the cache fails", async () => {
     const cache = new TTLCache()
-    const code = `${exampleWith('core/src/adapters/keyv.ts', 'new KeyvStore')}return keyv`
+    const code = `${exampleWith('core/src/integrations/adapters/keyv.ts', 'new KeyvStore')}return keyv`
     const keyv = await (await deploy('TTLCache')).run(code, { cache, KeyvStore }, { keyv: Keyv })
     const sessions = new Keyv({ store: new KeyvStore(cache), namespace: 'sessions' })
     await sessions.set('1', 'Ada')

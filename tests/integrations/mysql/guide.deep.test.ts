@@ -60,7 +60,10 @@ describe.each(MYSQL_KINDS)('docs/mysql.md on %s', (kind) => {
     await follower.sync()
     expect(await postsOf(8)).toEqual([{ title: 'restored' }])
 
-    const hover = exampleWith('core/src/mysql/follow.ts', 'followMysql(').replace(/^(import|declare) .*/gm, '')
+    const hover = exampleWith('core/src/integrations/mysql/follow.ts', 'followMysql(').replace(
+      /^(import|declare) .*/gm,
+      '',
+    )
     const users = new TTLCache()
     onTestFinished(() => users.close())
     await evaluate(hover, {

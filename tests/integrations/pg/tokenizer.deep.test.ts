@@ -12,8 +12,8 @@ import {
   requirePostgresMajor,
   startPostgres,
 } from '#kit/servers/postgres-server.js'
-import { decideCacheability } from '../../../packages/core/src/query-cache/analysis/cacheability.js'
-import { type Statement, statementOf } from '../../../packages/core/src/query-cache/sql/shape.js'
+import { decideCacheability } from '../../../packages/core/src/integrations/query-cache/analysis/cacheability.js'
+import { type Statement, statementOf } from '../../../packages/core/src/integrations/query-cache/sql/shape.js'
 import { seededRandom } from '../../../packages/policies/src/testing/seeded-random.js'
 import { HAS_POSTGRES } from '../postgres/database.js'
 import { pg } from './cached-pool.js'

@@ -44,6 +44,7 @@ describe('the packages', () => {
   it('have no unresolved imports', () => expect(rules.resolved(graph)).toEqual([]))
   it('have no import cycles between files', () => expect(rules.fileCircles(graph)).toEqual([]))
   it('have no import cycles between folders', () => expect(rules.folderCircles(graph)).toEqual([]))
+  it('have at most 15 source files in a folder', () => expect(rules.folderSizes(graph)).toEqual([]))
 })
 
 it('the simulator has no import cycle', () => {
@@ -95,6 +96,18 @@ describe('the architecture rules', () => {
       rules.packageArrows,
       { 'packages/decorators/src/a.ts': `import type { X } from 'packages/distributed/src/index.ts'` },
       /decorators must not import distributed/,
+    ],
+    [
+      'a folder with 16 files',
+      rules.folderSizes,
+      Object.fromEntries(Array.from({ length: 16 }, (_, i) => [`packages/core/src/local/${i}.ts`, ''])),
+      /local has 16 files/,
+    ],
+    [
+      'cache code that imports an integration',
+      rules.nevers,
+      { 'packages/core/src/local/a.ts': `import 'packages/core/src/integrations/cdc/b.ts'` },
+      /must not depend on an integration/,
     ],
     ['a package without rules', rules.packageArrows, { 'packages/extra/src/a.ts': '' }, /extra has no rules/],
     [

@@ -16,6 +16,7 @@ const ARROWS: Readonly<Record<string, readonly string[]>> = {
   decorators: ['core', 'exceptions'],
 }
 
+const MAX_FILES_IN_FOLDER = 15
 const TIMERS = ['setTimeout', 'setInterval', 'setImmediate', 'queueMicrotask', 'requestIdleCallback']
 const CLOCKS = ['Date.now', 'performance.now', 'Math.random', 'crypto.getRandomValues', 'crypto.randomUUID']
 /**
@@ -87,13 +88,13 @@ const KNOWS_SLOTS = `${DISTRIBUTED}redis/slot-strategies/slots.ts`
 const NODE_ONLY = 'packages/core/src/runtime/node.ts'
 const CLOCK = 'packages/core/src/async/clock.ts'
 
-/** Each database is a separate entry point. They share `core/cdc`, which doesn't depend on either of them. */
-const DATABASES = ['core/postgres', 'core/mysql']
+/** Each database is a separate entry point. They share `cdc`, which doesn't depend on either of them. */
+const DATABASES = ['core/integrations/postgres', 'core/integrations/mysql']
 
 /** Modules that have their own entry points and integrate with user-installed packages, with their allowed imports. */
 const BRIDGES: Readonly<Record<string, readonly string[]>> = {
-  'core/telemetry': ['@opentelemetry/api', 'prom-client', 'node:diagnostics_channel', 'node:perf_hooks'],
-  'core/query-cache': [
+  'core/integrations/telemetry': ['@opentelemetry/api', 'prom-client', 'node:diagnostics_channel', 'node:perf_hooks'],
+  'core/integrations/query-cache': [
     'node:async_hooks',
     'node:buffer',
     'node:crypto',
@@ -101,7 +102,14 @@ const BRIDGES: Readonly<Record<string, readonly string[]>> = {
     'node:timers',
     'node:timers/promises',
   ],
-  'core/adapters': ['express-rate-limit', 'express-session', 'node:buffer', 'node:crypto', 'node:stream', 'node:util'],
+  'core/integrations/adapters': [
+    'express-rate-limit',
+    'express-session',
+    'node:buffer',
+    'node:crypto',
+    'node:stream',
+    'node:util',
+  ],
 }
 
 /** The package that a path of the graph belongs to. */
@@ -109,10 +117,13 @@ export function packageOf(path: string): string | undefined {
   return /^packages\/([^/]+)\/src\//.exec(path)?.[1]
 }
 
-/** Returns a path's module: the first folder below `src`, a subfolder of `redis`, or a file directly in `src`. */
+/**
+ * Returns a path's module: the first folder below `src`, a subfolder of `redis` or `integrations`, or a file directly
+ * in `src`.
+ */
 export function roomOf(path: string): string {
   const [, , , first = '', second] = path.split('/')
-  return (first === 'redis' ? `redis/${second}` : first).replace(/\.ts$/, '')
+  return (first === 'redis' || first === 'integrations' ? `${first}/${second}` : first).replace(/\.ts$/, '')
 }
 
 /** Each published package must be listed in `ARROWS`, and may only import the mtaio packages listed for it there. */
@@ -138,7 +149,9 @@ export const nevers: Rule = (graph) =>
       if (to === 'distributed/redis/transport' || to === 'distributed/embedded' || packageOf(imported) === undefined)
         return `${from} is pure and must not import ${to}`
     }
-    const isUser = from === to || (from === 'core/query-cache' && to === 'core/postgres')
+    if (to.startsWith('core/integrations/') && from.startsWith('core/') && !from.startsWith('core/integrations/'))
+      return 'the cache must not depend on an integration'
+    const isUser = from === to || (from === 'core/integrations/query-cache' && to === 'core/integrations/postgres')
     if (DATABASES.includes(to) && !isUser && from.startsWith('core/')) return `only users of ${to} pay for it`
     if (from === 'distributed/sqlite' && to.startsWith('distributed/redis/')) return 'SQLite knows nothing of Redis'
     if (imported === `${DISTRIBUTED}redis/transport/resp-transport.ts`) {
@@ -267,6 +280,18 @@ export const folderCircles: Rule = (graph) => {
     }
   }
   return circlesOf(edges).map((circle) => `folders in a circle: ${circle.join(', ')}`)
+}
+
+/** A folder's listing should show its jobs at a glance. Tests don't count. */
+export const folderSizes: Rule = (graph) => {
+  const counts = new Map<string, number>()
+  for (const path of graph.keys()) {
+    const folder = path.slice(0, path.lastIndexOf('/'))
+    counts.set(folder, (counts.get(folder) ?? 0) + 1)
+  }
+  return [...counts]
+    .filter(([, count]) => count > MAX_FILES_IN_FOLDER)
+    .map(([folder, count]) => `${folder} has ${count} files: move those that share a job to a subfolder`)
 }
 
 function isStoreIndependent(path: string): boolean {

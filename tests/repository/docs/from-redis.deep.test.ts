@@ -6,7 +6,7 @@ import { beforeEach, describe, expect, it } from 'vitest'
 import { openCache } from '#kit/clients/open-cache.js'
 import { fillMemory, stall } from '#kit/faults/server-trouble.js'
 import { startRedisServer } from '#kit/servers/redis-server.js'
-import { listOf } from '../../../packages/core/src/adapters/namespace.js'
+import { listOf } from '../../../packages/core/src/integrations/adapters/namespace.js'
 import { KINDS, sharedCaches } from '../../integrations/adapters/shared-cache.js'
 import { evaluate, tableBelow } from './printed.js'
 

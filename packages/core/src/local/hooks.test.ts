@@ -1,8 +1,8 @@
 /** Counters and loads in caches whose hooks change values or take time. */
 import { CacheValueError } from '@mtaio/exceptions'
 import { describe, expect, it, vi } from 'vitest'
-import { NestThrottlerStorage, RateLimitStore } from '../adapters/rate-limit.js'
 import type { GetOrSetOptions, StandardSchema } from '../cache.js'
+import { NestThrottlerStorage, RateLimitStore } from '../integrations/adapters/rate-limit.js'
 import { ManualClock } from '../testing/index.js'
 import type { Hooks } from './cache-state.js'
 import { TTLCache } from './ttl-cache.js'

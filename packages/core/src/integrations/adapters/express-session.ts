@@ -1,0 +1,325 @@
+/** `@mtaio/core/express-session`: a session store for `express-session`. */
+
+import { type SessionData, Store } from 'express-session'
+import type { Cache, Duration, Transaction } from '../../cache.js'
+import { parseDuration } from '../../input/duration.js'
+import { valid } from '../../input/invalid.js'
+import { type AtomicUpdates, internalsOf, type RenewableRead } from '../../interop/internals.js'
+import { TTLCache } from '../../local/ttl-cache.js'
+import { lifetime, listOf, originalsFor } from './namespace.js'
+import { PendingWrites } from './pending-writes.js'
+
+/** Options for {@link SessionStore}. */
+export interface SessionStoreOptions {
+  /**
+   * The TTL for sessions whose cookie has no `maxAge` or `expires`, in seconds or as a string such as `'1h'`.
+   * @defaultValue '1d'
+   */
+  ttl?: Duration | undefined
+  /**
+   * Turns off session renewal for `express-session` requests that don't modify the session, which saves a cache write
+   * on each of them. It doesn't prevent writes from `@fastify/session`, which never calls `touch`.
+   *
+   * @defaultValue false
+   */
+  disableTouch?: boolean | undefined
+}
+
+/** The properties that `@fastify/session` adds to its session objects. */
+interface FastifySession {
+  sessionId?: string
+  isModified?: () => boolean
+  /** In 11.2 and later, `regenerate()` keeps a session's key and changes its generation. */
+  __fastifySessionMetadata?: { generation?: string }
+}
+
+/** Computes a session's new JSON from the stored JSON. */
+type Change = (stored: string) => string
+
+/** How many times to retry a save that conflicts with another write to the same session. */
+const MAX_RETRIES = 8
+
+/**
+ * A session store for `express-session` and `@fastify/session`. It keeps each session in the cache's `session`
+ * namespace until the cookie expires or the cache evicts it. By default, every request renews the session.
+ *
+ * A request that's in flight during a logout doesn't restore the destroyed session. Cache errors are passed to the
+ * callbacks, so they reach Express's error handler.
+ *
+ * @example
+ * import session from 'express-session'
+ * declare const secret: string
+ * const store = new SessionStore(cache)
+ * const middleware = session({ store, secret, resave: false, saveUninitialized: false })
+ */
+export class SessionStore extends Store {
+  /** Sessions are stored as JSON strings because `express-session` mutates the objects that it receives. */
+  readonly #sessions: Cache<string>
+  /** It's `undefined` for a local cache, which uses transactions instead. */
+  readonly #updates: AtomicUpdates<string> | undefined
+  readonly #ttlMs: number
+  readonly #disableTouch: boolean
+  /**
+   * Maps session objects that were read from the cache to their IDs. Saving one must not recreate a destroyed session.
+   */
+  readonly #loaded = new WeakMap<object, string>()
+  /**
+   * The IDs of recently loaded sessions. Before 11.2, `@fastify/session` passes `set` a copy of the object that `get`
+   * returned, so `#loaded` can't recognize its sessions.
+   */
+  readonly #loadedIds = new TTLCache<true>({ maxSize: 100_000, defaultTtl: '10m' }).sync
+  /**
+   * Sessions that in-flight requests have read from or saved to a shared cache, kept so that renewing or saving them
+   * doesn't wait for a second read. This must stay bounded: a WebSocket does neither, and a read pins a network buffer.
+   */
+  readonly #renewableReads = new TTLCache<RenewableRead<string>>({ maxSize: 1000, defaultTtl: '10s' }).sync
+  /**
+   * In-flight saves that use a transaction, which later calls must wait for. Shared caches don't need this, because
+   * they replace a session atomically and preserve call order.
+   */
+  readonly #transactions = new PendingWrites()
+
+  /**
+   * Creates a store that keeps sessions in the `session` namespace of `cache`.
+   *
+   * @throws `CacheConfigError` if an option is unknown or invalid.
+   */
+  constructor(cache: Cache, options: SessionStoreOptions = {}) {
+    super()
+    this.#sessions = originalsFor(cache, 'session', options, ['ttl', 'disableTouch'])
+    const { ttl, disableTouch = false } = options
+    this.#ttlMs = parseDuration(ttl ?? '1d', 'ttl')
+    this.#disableTouch = valid(typeof disableTouch === 'boolean', 'disableTouch', 'true or false', disableTouch)
+    const internals = internalsOf(this.#sessions)
+    this.#updates = internals.kind === 'shared' ? internals.updates() : undefined
+  }
+
+  /**
+   * Passes the session to `callback`, or `null` if it doesn't exist. The session is typed as `any` because
+   * `@fastify/session` declares its own session type.
+   */
+  get(id: string, callback: (error: unknown, session?: any) => void): void {
+    answer(async () => {
+      await this.#transactions.of(id)
+      const json = await (this.#updates ? this.#readRenewable(id) : this.#sessions.get(id))
+      if (json === undefined) return null
+      const session = this.#parse(json)
+      this.#loaded.set(session, id)
+      this.#loadedIds.set(id, true)
+      return session
+    }, callback)
+  }
+
+  /** Builds the request's session object from the data that `get` returned. `express-session` calls this for you. */
+  override createSession(...[request, stored]: Parameters<Store['createSession']>): ReturnType<Store['createSession']> {
+    const session = super.createSession(request, stored)
+    const id = this.#loaded.get(stored)
+    if (id !== undefined) {
+      this.#loaded.set(session, id)
+      this.#loadedIds.delete(id)
+    }
+    return session
+  }
+
+  /**
+   * Saves a session. A session that was loaded with `get` is only saved if it still exists, so a slow request can't
+   * undo a logout.
+   */
+  set(id: string, session: SessionData, callback?: (error?: unknown) => void): void {
+    answer(() => this.#save(id, session), callback)
+  }
+
+  /**
+   * Atomically saves a session if the stored one still has the expected `generation`. If it has expired or has been
+   * destroyed or regenerated, nothing changes, and `callback` gets an error with the code `ENOENT`. `@fastify/session`
+   * 11.2 and later call this for you.
+   */
+  compareAndSet(id: string, generation: string, session: SessionData, callback?: (error?: unknown) => void): void {
+    answer(() => this.#saveGeneration(id, generation, session), callback)
+  }
+
+  /**
+   * Renews the session's TTL, unless `disableTouch` is set. The cookie is saved if it has changed, but the other
+   * session data isn't, because concurrent requests may have modified it.
+   */
+  override touch(id: string, session: SessionData, callback?: (error?: unknown) => void): void {
+    if (this.#disableTouch) this.#renewableReads.delete(id)
+    answer(async () => (this.#disableTouch ? undefined : this.#renew(id, session)), callback)
+  }
+
+  /** Deletes a session. It isn't an error if the session doesn't exist. */
+  destroy(id: string, callback?: (error?: unknown) => void): void {
+    answer(() => this.#sessions.delete(id), callback && ((error) => callback(error)))
+  }
+
+  /** Reads every session and passes them to `callback` in an object keyed by session ID. */
+  override all(callback: (error: unknown, sessions?: { [id: string]: SessionData }) => void): void {
+    answer(async () => {
+      const sessions = await listOf(this.#sessions)
+      return Object.fromEntries(sessions.map(([id, json]) => [id, this.#parse(json)]))
+    }, callback)
+  }
+
+  /** Counts the sessions by listing their IDs, and passes the count to `callback`. */
+  override length(callback: (error: unknown, length?: number) => void): void {
+    this.ids((error, ids) => callback(error, ids?.length))
+  }
+
+  /** Passes the IDs of all sessions to `callback`. */
+  ids(callback: (error: unknown, ids?: string[]) => void): void {
+    answer(() => listOf(this.#sessions.keys()), callback)
+  }
+
+  /** Deletes all sessions. */
+  override clear(callback?: (error?: unknown) => void): void {
+    answer(() => this.#sessions.clear(), callback)
+  }
+
+  async #readRenewable(id: string): Promise<string | undefined> {
+    const renewable = await this.#updates!.readRenewable(id, true)
+    this.#keep(id, renewable)
+    return renewable?.value
+  }
+
+  #keep(id: string, renewable: RenewableRead<string> | undefined): void {
+    if (renewable !== undefined) this.#renewableReads.set(id, renewable)
+    else this.#renewableReads.delete(id)
+  }
+
+  async #save(id: string, session: SessionData & FastifySession): Promise<void> {
+    const json = JSON.stringify(session)
+    const ms = this.#timeLeft(session)
+    const isFromFastify = typeof session.isModified === 'function' && session.sessionId === id
+    const wasLoaded = isFromFastify ? this.#loadedIds.has(id) : this.#loaded.get(session) === id
+    // Fastify has no `touch`: it saves after every request.
+    if (wasLoaded && isFromFastify && !session.isModified?.() && !this.#disableTouch) return this.#renew(id, session)
+    // Express sends a redirect without waiting for the save, so the next request would overtake a second read.
+    const read = isFromFastify ? undefined : this.#renewableReads.get(id)
+    this.#renewableReads.delete(id)
+    return wasLoaded ? this.#update(id, () => json, ms, read) : this.#sessions.set(id, json, lifetime(ms))
+  }
+
+  async #saveGeneration(id: string, generation: string, session: SessionData & FastifySession): Promise<void> {
+    const ms = this.#timeLeft(session)
+    const renewable = this.#renewableReads.get(id)
+    this.#renewableReads.delete(id)
+    // Sessions from before 11.2 have no metadata, and their generation is their ID.
+    const isCurrent = (stored: FastifySession): boolean =>
+      (stored.__fastifySessionMetadata?.generation ?? id) === generation
+    // Fastify saves after every request. Writing unmodified data would overwrite the changes of concurrent requests.
+    const isRenewal = session.sessionId === generation && session.isModified?.() === false
+    // With `disableTouch`, `get` returns the stored expiration date, so a longer TTL alone wouldn't renew the session.
+    if (isRenewal && ms > 0 && !this.#disableTouch) {
+      const needsOnlyTtl = (json: string): boolean => {
+        const stored = JSON.parse(json)
+        return isCurrent(stored) && attributesOf(stored) === attributesOf(session)
+      }
+      if (await this.#updates?.touchIf(id, needsOnlyTtl, lifetime(ms).ttl, renewable)) return
+    }
+    const modified = isRenewal ? undefined : JSON.stringify(session)
+    const change = (json: string): string => {
+      const stored = JSON.parse(json)
+      if (!isCurrent(stored)) throw sessionGoneError()
+      return modified ?? JSON.stringify({ ...stored, cookie: session.cookie })
+    }
+    // An expired cookie deletes the session, but only after the generations have been compared.
+    if (!(await this.#replace(id, change, Math.max(1, ms)))) throw sessionGoneError()
+    if (ms <= 0) await this.#sessions.delete(id)
+  }
+
+  async #renew(id: string, session: SessionData): Promise<void> {
+    const ms = this.#timeLeft(session)
+    const renewable = ms > 0 ? this.#renewableReads.get(id) : undefined
+    this.#renewableReads.delete(id)
+    const [json, isThere] = renewable
+      ? [renewable.value, await renewable.touch(lifetime(ms).ttl)]
+      : await Promise.all([this.#sessions.peek(id), this.#sessions.touch(id, lifetime(ms))])
+    if (!isThere || json === undefined || attributesOf(JSON.parse(json)) === attributesOf(session)) return
+    await this.#update(id, (stored) => JSON.stringify({ ...JSON.parse(stored), cookie: session.cookie }), ms)
+  }
+
+  /** Updates a session unless it has been destroyed, or deletes it if it has no time left. */
+  async #update(id: string, change: Change, ms: number, read?: RenewableRead<string>): Promise<void> {
+    await (ms <= 0 ? this.#sessions.delete(id) : this.#replace(id, change, ms, read))
+  }
+
+  /** Replaces a session if it exists, and returns whether it did. Within this process, calls are applied in order. */
+  async #replace(id: string, change: Change, ms: number, read?: RenewableRead<string>): Promise<boolean> {
+    const sessions = this.#sessions
+    const { ttl } = lifetime(ms)
+    if (this.#updates) {
+      const renewable = await this.#updates.replace(id, change, ttl, read)
+      this.#keep(id, renewable)
+      return renewable !== undefined
+    }
+    const update = async (txn: Transaction<string>): Promise<boolean> => {
+      const stored = await txn.get(id)
+      if (stored !== undefined) await txn.set(id, change(stored), ttl)
+      return stored !== undefined
+    }
+    const commit = (): Promise<boolean> => sessions.transaction(update, { retries: MAX_RETRIES })
+    return this.#transactions.add(id, this.#transactions.of(id)?.then(commit) ?? commit())
+  }
+
+  /**
+   * Returns the session's remaining lifetime in milliseconds. `session` can be `null` if the application passes the
+   * result of `get` straight to `touch`.
+   */
+  #timeLeft(session: SessionData | null): number {
+    const cookie = session?.cookie
+    if (!cookie?.expires) return typeof cookie?.maxAge === 'number' ? cookie.maxAge : this.#ttlMs
+    const expiresAt = new Date(cookie.expires).getTime()
+    valid(!Number.isNaN(expiresAt), 'cookie.expires', 'a date', String(cookie.expires))
+    return expiresAt - Date.now()
+  }
+
+  #parse(json: string): SessionData {
+    const session: SessionData = JSON.parse(json)
+    const maxAge = session.cookie?.originalMaxAge
+    // The stored `expires` is out of date because `touch` only extends the TTL. This request will renew the session, so
+    // count from now.
+    if (maxAge && !this.#disableTouch) session.cookie.expires = new Date(Date.now() + maxAge)
+    return session
+  }
+}
+
+/** `@fastify/session` recognizes a rejected save by the code `ENOENT`, which no `CacheError` has. */
+function sessionGoneError(): Error {
+  const text = 'the session was not saved because it expired, or another request destroyed or regenerated it'
+  return Object.assign(new Error(`${text}: start a new session`), { code: 'ENOENT' })
+}
+
+/**
+ * Serializes a cookie for comparison, omitting an expiration date that's derived from `maxAge`. The age is rounded to
+ * seconds because `express-session` sometimes loses a millisecond.
+ */
+function attributesOf({ cookie }: SessionData): string {
+  const given: { toJSON?(): unknown } = Object(cookie)
+  const { expires, originalExpires: _, originalMaxAge, ...rest } = Object(given.toJSON?.() ?? given)
+  return JSON.stringify([rest, originalMaxAge ? Math.round(originalMaxAge / 1000) : expires])
+}
+
+/**
+ * Runs `work` and calls `callback` exactly once. If the callback throws, the error becomes an uncaught exception, as
+ * with any Node.js callback.
+ */
+function answer<R>(work: () => Promise<R>, callback: (error: unknown, result: R) => void = () => {}): void {
+  const run = async (): Promise<R> => work()
+  // `util.callbackify` would work too, but it would create a function and copy its properties on every call.
+  run()
+    .then(
+      (result) => callback(null, result),
+      (error: unknown) => callback(error || new Error('the session store has failed'), undefined as R),
+    )
+    .catch(throwUncaught)
+}
+
+/**
+ * Rethrows an error as an uncaught exception. Only this error path uses `queueMicrotask`, because Jest's fake timers
+ * would otherwise block every session callback.
+ */
+function throwUncaught(error: unknown): void {
+  queueMicrotask(() => {
+    throw error
+  })
+}
