@@ -67,7 +67,7 @@ describe('splitting random test cases into thirds', () => {
     for (const third of THIRDS) expect(await repeatsWith(third)).toEqual(['repeat'])
     expect(await repeatsWith('', '1')).toEqual(['repeat'])
     expect(await repeatsWith('')).toEqual([])
-    expect(filesOfDeepRun()).toContain('tests/promises/outages/queued-removals.test.ts')
+    expect(filesOfDeepRun()).toContain('tests/promises/outages/retries/queued-removals.test.ts')
   })
 
   it("repeats the decorators' compiler tests in the deep run, which is the one that installs SWC", () => {
