@@ -1,6 +1,9 @@
 /** Tests the types that a cache infers, and the calls that must not compile. */
 import { describe, expectTypeOf, it } from 'vitest'
-import type { Cache, CacheEntry, StandardSchema, SyncCache } from './cache.js'
+import type { Cache } from './api/cache.js'
+import type { StandardSchema } from './api/schema.js'
+import type { SyncCache } from './api/sync-cache.js'
+import type { CacheEntry } from './api/values.js'
 import { TTLCache } from './local/ttl-cache.js'
 
 interface User {

@@ -19,20 +19,12 @@ export {
   wTinyLfu,
 } from '@mtaio/policies'
 export type { Advice, AdviceRow } from '@mtaio/policies/advice'
-export { type CancelTimer, type Clock, systemClock } from './async/clock.js'
+export type { Cache, Transaction } from './api/cache.js'
+export type { CacheEvents, CacheStats, RemovalCause } from './api/events.js'
 export type {
-  Cache,
-  CacheEntry,
-  CacheEvents,
-  CacheKey,
-  CacheStats,
-  CacheValue,
-  Duration,
-  Entries,
   Expiry,
   GetOrSetOptions,
   IncrementOptions,
-  Inspection,
   IterationOptions,
   Load,
   LoadContext,
@@ -40,18 +32,13 @@ export type {
   LoadMany,
   LoadManyContext,
   NamespaceOptions,
-  RemovalCause,
-  SchemaIssue,
-  SchemaResult,
   SetOptions,
-  StandardSchema,
-  SyncCache,
-  SyncGetOrSetOptions,
-  SyncLoadContext,
-  SyncTransaction,
-  Transaction,
   TransactionOptions,
-} from './cache.js'
+} from './api/options.js'
+export type { SchemaIssue, SchemaResult, StandardSchema } from './api/schema.js'
+export type { Inspection, SyncCache, SyncGetOrSetOptions, SyncLoadContext, SyncTransaction } from './api/sync-cache.js'
+export type { CacheEntry, CacheKey, CacheValue, Duration, Entries } from './api/values.js'
+export { type CancelTimer, type Clock, systemClock } from './async/clock.js'
 export { aroundTransaction } from './freshness/around-transaction.js'
 export { type Mismatch, type StopVerifying, type VerifyHitsOptions, verifyHits } from './freshness/verify-hits.js'
 export type { Bytes } from './input/amounts.js'

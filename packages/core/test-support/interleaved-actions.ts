@@ -1,6 +1,6 @@
 /** Random calls that load and invalidate, for `InterleavedCache`. */
 import fc from 'fast-check'
-import type { GetOrSetOptions } from '../src/cache.js'
+import type { GetOrSetOptions } from '../src/api/options.js'
 
 export const KEYS = ['a1', 'a2', 'b1'] as const
 export const TAGS_OF: Readonly<Record<string, readonly string[]>> = { a1: ['t'], a2: ['t', 'u'], b1: ['u'] }

@@ -10,7 +10,9 @@
  * Time is the number of events so far.
  */
 import type fc from 'fast-check'
-import type { Cache, LoadContext, SyncCache } from '../src/cache.js'
+import type { Cache } from '../src/api/cache.js'
+import type { LoadContext } from '../src/api/options.js'
+import type { SyncCache } from '../src/api/sync-cache.js'
 import { TTLCache } from '../src/local/ttl-cache.js'
 import { ManualClock } from '../src/testing/manual-clock.js'
 import { type Action, KEYS, type Place, TAGS_OF, VARIANTS } from './interleaved-actions.js'

@@ -1,5 +1,6 @@
 /** Routes a cache's operations through its synchronous API, so that the same cases test both APIs. */
-import type { Cache, SyncCache } from '../src/cache.js'
+import type { Cache } from '../src/api/cache.js'
+import type { SyncCache } from '../src/api/sync-cache.js'
 import type { LocalCache } from '../src/local/ttl-cache.js'
 
 /** Methods that `sync` lacks, such as `close`, go to the cache itself. Synchronous errors become rejections. */

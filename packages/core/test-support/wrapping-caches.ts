@@ -1,5 +1,6 @@
 /** Caches whose hooks really change values, so that a call that skips a hook or applies it twice returns a wrong result. */
-import type { Cache, LoadContext } from '../src/cache.js'
+import type { Cache } from '../src/api/cache.js'
+import type { LoadContext } from '../src/api/options.js'
 import { TTLCache } from '../src/local/ttl-cache.js'
 
 class Wrapped {

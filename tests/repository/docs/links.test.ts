@@ -28,7 +28,7 @@ function linksOf(markdown: string): string[] {
   return targets.filter((target) => !/^(https?:|mailto:|#)/.test(target)).map((target) => target.split('#')[0]!)
 }
 
-/** Paths like `packages/core/src/cache.ts`, from the root. */
+/** Paths like `packages/core/src/api/cache.ts`, from the root. */
 function pathsOf(markdown: string): string[] {
   const named = [...markdown.matchAll(/`((?:packages|docs|examples|scripts|tests|benchmarks)\/[\w./-]+)`/g)]
   return named.map(([, path]) => path!)

@@ -10,9 +10,10 @@
  */
 
 import { CacheConfigError } from '@mtaio/exceptions'
+import type { Cache } from '../api/cache.js'
+import type { SyncCache } from '../api/sync-cache.js'
 import { andThen, started } from '../async/maybe-promise.js'
 import { scopes } from '../async/scope.js'
-import type { Cache, SyncCache } from '../cache.js'
 import { neededFunction } from '../input/checks.js'
 import { isPromise } from '../input/predicates.js'
 import { internalsOf } from '../interop/internals.js'

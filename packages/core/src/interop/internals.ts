@@ -1,6 +1,7 @@
 /** The one interface through which decorators, locks, adapters, and followers reach inside a cache. */
 import { CacheConfigError } from '@mtaio/exceptions'
-import type { Cache, Duration } from '../cache.js'
+import type { Cache } from '../api/cache.js'
+import type { Duration } from '../api/values.js'
 import type { CacheNamespace } from '../loading/load-target.js'
 import type { CheckedLoading } from '../loading/options/options.js'
 

@@ -1,8 +1,8 @@
 /** Handles misses for `cache.sync.getOrSet`. Synchronous loads never wait for other loads or share their results. */
 
+import type { SyncLoadContext } from '../api/sync-cache.js'
 import type { MaybePromise } from '../async/maybe-promise.js'
 import { scopes } from '../async/scope.js'
-import type { SyncLoadContext } from '../cache.js'
 import { atOnce, checkLoader } from '../input/checks.js'
 import { cycleOf } from './cycles.js'
 import type { LoadTarget } from './load-target.js'

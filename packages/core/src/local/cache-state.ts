@@ -1,10 +1,10 @@
 /** The state that all namespaces of a local cache share: the options, store, sweeper, and callback queue. */
 import { instantiatePolicy, type Policy } from '@mtaio/policies'
+import type { CacheEvents } from '../api/events.js'
 import { CallbackQueue } from '../async/callback-queue.js'
 import { type Clock, SuspendAwareClock, systemClock } from '../async/clock.js'
 import type { Emitter } from '../async/events.js'
 import { HandleCollector } from '../async/handle.js'
-import type { CacheEvents } from '../cache.js'
 import type { HitListener, SharedByNamespaces } from '../loading/load-target.js'
 import { type CheckedLoading, checkLoading } from '../loading/options/options.js'
 import { type CheckedOptions, type Limits, withLimits } from '../options/options.js'

@@ -1,7 +1,8 @@
 /** Counters and loads in caches whose hooks change values or take time. */
 import { CacheValueError } from '@mtaio/exceptions'
 import { describe, expect, it, vi } from 'vitest'
-import type { GetOrSetOptions, StandardSchema } from '../cache.js'
+import type { GetOrSetOptions } from '../api/options.js'
+import type { StandardSchema } from '../api/schema.js'
 import { NestThrottlerStorage, RateLimitStore } from '../integrations/adapters/rate-limit.js'
 import { ManualClock } from '../testing/index.js'
 import type { Hooks } from './cache-state.js'

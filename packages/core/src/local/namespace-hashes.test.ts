@@ -1,7 +1,7 @@
 /** Eviction policies that recognize keys by their hashes must not confuse equal keys in different namespaces. */
 import { adaptive, LRU, type Policy, type PolicyFactory, s3Fifo, wTinyLfu } from '@mtaio/policies'
 import { describe, expect, it } from 'vitest'
-import type { SyncCache } from '../cache.js'
+import type { SyncCache } from '../api/sync-cache.js'
 import { TTLCache } from './ttl-cache.js'
 
 const TENANTS = 50

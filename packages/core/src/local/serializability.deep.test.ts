@@ -8,7 +8,7 @@ import { describe, expect, it } from 'vitest'
 import { drawnRuns } from '#kit/random-cases.js'
 import { ReferenceCache, ReferenceTransaction } from '../../test-support/reference-cache.js'
 import { type Committed, isSerializable, type Step, type Taken } from '../../test-support/transaction-history.js'
-import type { Cache, Transaction } from '../cache.js'
+import type { Cache, Transaction } from '../api/cache.js'
 import { ManualClock } from '../testing/manual-clock.js'
 import { TTLCache } from './ttl-cache.js'
 

@@ -1,7 +1,9 @@
 /** The interface through which `createCache` makes an in-memory cache keep bytes instead of its callers' objects. */
+
+import type { CacheEvents } from '../api/events.js'
+import type { StandardSchema } from '../api/schema.js'
 import type { Emitter } from '../async/events.js'
 import type { MaybePromise } from '../async/maybe-promise.js'
-import type { CacheEvents, StandardSchema } from '../cache.js'
 import type { Storing } from '../loading/load-target.js'
 
 /** The namespace that a value is serialized for. */

@@ -1,5 +1,5 @@
 /** A fast path for the two options that most calls pass. It must return and throw exactly what `assignOptions` would. */
-import type { Duration } from '../cache.js'
+import type { Duration } from '../api/values.js'
 import { parseDuration } from '../input/duration.js'
 import { tagsOf } from '../input/entry-checks.js'
 

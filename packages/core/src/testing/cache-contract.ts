@@ -1,5 +1,5 @@
 /** A conformance suite for `Cache<T>` implementations that works with any test runner. */
-import type { Cache } from '../cache.js'
+import type { Cache } from '../api/cache.js'
 import { checkKnownOptions } from '../input/option-checks.js'
 import type { Check, Checks, ContractOptions } from './contract/checks.js'
 import { disabled } from './contract/disabled.js'

@@ -1,5 +1,7 @@
 /** The subset of `cacheContract` that applies to a `SyncCache<T>`. */
-import type { Cache, SyncCache, Transaction, TransactionOptions } from '../cache.js'
+import type { Cache, Transaction } from '../api/cache.js'
+import type { TransactionOptions } from '../api/options.js'
+import type { SyncCache } from '../api/sync-cache.js'
 import { runTransaction } from '../isolation/transaction.js'
 import { type ContractCase, type ContractSupport, cacheContract } from './cache-contract.js'
 import type { ContractOptions } from './contract/checks.js'

@@ -5,7 +5,7 @@ import { requireRedis, startRedisServer } from '#kit/servers/redis-server.js'
 import { exampleWith } from '../printed.js'
 import { runRecipe, userDatabase } from '../run-recipe.js'
 
-const CACHE = 'core/src/cache.ts'
+const CACHE = 'core/src/api/cache.ts'
 const PUT_AND_EVICT = 'decorators/src/writes/put-and-evict.ts'
 const load = exampleWith(CACHE, "getOrSet('user:7'")
 const loadMany = exampleWith(CACHE, 'getOrSetMany')

@@ -121,7 +121,7 @@ describe.each(BACKENDS)('in %s', (_, urlOf) => {
 
   it("the TSDoc example for the 'error' event logs the error code", async () => {
     const cache = await open()
-    const example = examplesIn('core/src/cache.ts').find((code) => code.includes("on('error'"))
+    const example = examplesIn('core/src/api/events.ts').find((code) => code.includes("on('error'"))
     const warn = vi.fn()
     await run(example!, { cache, CacheError, console: { warn } })
     const codes: string[] = []

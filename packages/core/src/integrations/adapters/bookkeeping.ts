@@ -1,6 +1,6 @@
 /** Storage for the metadata that adapters use to track invalidations. */
 
-import type { Cache } from '../../cache.js'
+import type { Cache } from '../../api/cache.js'
 import { internalsOf } from '../../interop/internals.js'
 import { TTLCache } from '../../local/ttl-cache.js'
 import { claimed } from './namespace.js'

@@ -1,7 +1,8 @@
 /** `@mtaio/core/express-session`: a session store for `express-session`. */
 
 import { type SessionData, Store } from 'express-session'
-import type { Cache, Duration, Transaction } from '../../cache.js'
+import type { Cache, Transaction } from '../../api/cache.js'
+import type { Duration } from '../../api/values.js'
 import { parseDuration } from '../../input/duration.js'
 import { valid } from '../../input/invalid.js'
 import { type AtomicUpdates, internalsOf, type RenewableRead } from '../../interop/internals.js'

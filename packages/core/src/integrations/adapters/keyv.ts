@@ -2,7 +2,7 @@
  * `@mtaio/core/keyv`: a store for Keyv 5 and 6. Through Keyv, it also works with cache-manager and
  * `@nestjs/cache-manager`.
  */
-import type { Cache } from '../../cache.js'
+import type { Cache } from '../../api/cache.js'
 import { OWN_KEYS } from '../../input/entry-checks.js'
 import { KeyvInstances, sharedStoreError } from './keyv-instances.js'
 import { lifetime, namespaceFor } from './namespace.js'

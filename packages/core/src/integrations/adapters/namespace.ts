@@ -1,7 +1,8 @@
 /** Namespace and TTL helpers that the adapters share. */
 
 import { CacheConfigError } from '@mtaio/exceptions'
-import type { Cache, SetOptions } from '../../cache.js'
+import type { Cache } from '../../api/cache.js'
+import type { SetOptions } from '../../api/options.js'
 import { quoted } from '../../input/display.js'
 import { invalid } from '../../input/invalid.js'
 import { checkKnownOptions, type Listed } from '../../input/option-checks.js'

@@ -8,7 +8,7 @@
  */
 
 import { runDetached } from '#runtime'
-import type { Cache } from '../../cache.js'
+import type { Cache } from '../../api/cache.js'
 import { isLocal } from '../../interop/internals.js'
 import { losslessDigestOf } from './digest.js'
 import { checkBinaryFields, withUnpooledPayloads } from './next/binary-fields.js'

@@ -1,6 +1,6 @@
 /** `@mtaio/core/rate-limit`: stores for `express-rate-limit` and `@nestjs/throttler`. Servers that share a cache share their limits. */
 import { CacheConfigError } from '@mtaio/exceptions'
-import type { Cache } from '../../cache.js'
+import type { Cache } from '../../api/cache.js'
 import { checkFunction } from '../../input/checks.js'
 import { valid } from '../../input/invalid.js'
 import { internalsOf } from '../../interop/internals.js'

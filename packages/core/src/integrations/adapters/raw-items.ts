@@ -3,7 +3,7 @@
  * so unlike an HTTP response, they can't just be a miss.
  */
 
-import type { Cache } from '../../cache.js'
+import type { Cache } from '../../api/cache.js'
 import { typeTagOf } from '../../input/realms.js'
 import { internalsOf } from '../../interop/internals.js'
 

@@ -1,5 +1,7 @@
 /** `@mtaio/core/unstorage`: a driver for unstorage, the storage layer of Nitro and Nuxt. */
-import type { Cache, Duration, SetOptions } from '../../cache.js'
+import type { Cache } from '../../api/cache.js'
+import type { SetOptions } from '../../api/options.js'
+import type { Duration } from '../../api/values.js'
 import { parseDuration } from '../../input/duration.js'
 import { valid } from '../../input/invalid.js'
 import { lifetime, listOf, namespaceFor } from './namespace.js'

@@ -10,8 +10,8 @@
  */
 
 import { CacheSerializationError } from '@mtaio/exceptions'
+import type { Cache } from '../../api/cache.js'
 import { systemClock } from '../../async/clock.js'
-import type { Cache } from '../../cache.js'
 import { hashString } from '../../collections/key-index.js'
 import { isRecord, isText } from '../../input/predicates.js'
 import { internalsOf, type RenewableRead, type SharedInternals } from '../../interop/internals.js'

@@ -17,8 +17,9 @@
  */
 
 import { CacheClosedError, CacheConfigError, CacheKeyError } from '@mtaio/exceptions'
+import type { Cache } from '../../api/cache.js'
+import type { Duration } from '../../api/values.js'
 import { systemClock } from '../../async/clock.js'
-import type { Cache, Duration } from '../../cache.js'
 import { quoted } from '../../input/display.js'
 import { parseFiniteWait } from '../../input/duration.js'
 import { invalid, valid } from '../../input/invalid.js'

@@ -5,8 +5,8 @@
  * invalidates. They check `scopes.lag` before serving an entry, so it's treated as stale while its follower is lagging.
  */
 import { CacheConfigError } from '@mtaio/exceptions'
+import type { Load } from '../../api/options.js'
 import { type Lag, type NamespaceName, type ScopedNamespace, scopes, type TagGuard } from '../../async/scope.js'
-import type { Load } from '../../cache.js'
 import { quoted } from '../../input/display.js'
 import type { LoadTarget } from '../../loading/load-target.js'
 import type { LoadRequest } from '../../loading/run.js'

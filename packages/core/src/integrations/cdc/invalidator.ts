@@ -4,9 +4,9 @@
  * left to `poller.ts`.
  */
 import { CacheConfigError } from '@mtaio/exceptions'
+import type { Cache } from '../../api/cache.js'
 import { systemClock } from '../../async/clock.js'
 import type { ScopedNamespace } from '../../async/scope.js'
-import type { Cache } from '../../cache.js'
 import { FOREVER } from '../../input/duration.js'
 import { type AgedCursor, type Cursor, type CursorStore, lagOf } from './cursor.js'
 import type { Catalog, Dialect, Poll, Source } from './source.js'

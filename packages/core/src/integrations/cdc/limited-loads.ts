@@ -3,8 +3,8 @@
  * valid, the load skips the database query.
  */
 
+import type { Load, LoadContext } from '../../api/options.js'
 import { type ScopedNamespace, type ScopedRun, scopes, withinThisLoad } from '../../async/scope.js'
-import type { Load, LoadContext } from '../../cache.js'
 import type { LiveEntry, Probe } from '../../loading/load-target.js'
 import { matchesFingerprint } from '../../loading/options/rules.js'
 import type { LoadRequest } from '../../loading/run.js'

@@ -1,5 +1,6 @@
 /** Implements `followMysql`, which invalidates cache entries by reading the binary log. */
-import type { Cache, Duration } from '../../cache.js'
+import type { Cache } from '../../api/cache.js'
+import type { Duration } from '../../api/values.js'
 import { neededFunction } from '../../input/checks.js'
 import { type Follower, follow } from '../cdc/follow.js'
 import type { Dialect } from '../cdc/source.js'

@@ -1,5 +1,6 @@
 /** Implements `followPostgres`, which invalidates cache entries by polling a change log that triggers write to. */
-import type { Cache, Duration } from '../../cache.js'
+import type { Cache } from '../../api/cache.js'
+import type { Duration } from '../../api/values.js'
 import { neededFunction } from '../../input/checks.js'
 import { type Follower, follow } from '../cdc/follow.js'
 import type { Dialect } from '../cdc/source.js'

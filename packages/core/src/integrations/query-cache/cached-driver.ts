@@ -3,7 +3,7 @@
  * (`on-demand/`). See `README.md` for the query lifecycle.
  */
 import { emitWarning } from '#runtime'
-import type { Cache } from '../../cache.js'
+import type { Cache } from '../../api/cache.js'
 import { memoryLimit } from '../../input/memory/memory-limit.js'
 import { internalsOf } from '../../interop/internals.js'
 import { TTLCache } from '../../local/ttl-cache.js'

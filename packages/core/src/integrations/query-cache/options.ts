@@ -1,6 +1,7 @@
 /** The options of `cachedDriver`, with their defaults and checks. */
 import { CacheConfigError } from '@mtaio/exceptions'
-import type { Cache, Duration } from '../../cache.js'
+import type { Cache } from '../../api/cache.js'
+import type { Duration } from '../../api/values.js'
 import { type Bytes, parseBytes } from '../../input/amounts.js'
 import { parseDuration, parseFiniteWait } from '../../input/duration.js'
 import { valid } from '../../input/invalid.js'

@@ -1,5 +1,5 @@
 /** The metric definitions that the OpenTelemetry and Prometheus integrations share. */
-import type { CacheEvents, CacheStats } from '../../cache.js'
+import type { CacheEvents, CacheStats } from '../../api/events.js'
 import { invalid } from '../../input/invalid.js'
 import { checkKnownOptions, type Listed } from '../../input/option-checks.js'
 import { isRecord } from '../../input/predicates.js'

@@ -1,6 +1,6 @@
 /** `@mtaio/core/otel`: OpenTelemetry metrics and traces. There's no overhead until you call one of these functions. */
 import { type MeterProvider, metrics, type TracerProvider, trace } from '@opentelemetry/api'
-import type { Cache } from '../../cache.js'
+import type { Cache } from '../../api/cache.js'
 import { valid } from '../../input/invalid.js'
 import { warn } from '../../input/warn.js'
 import { observeReadings } from './instruments.js'

@@ -1,7 +1,9 @@
 /** Validation and defaults for `getOrSet` options. Durations are converted to milliseconds. */
 
+import type { GetOrSetOptions, LoadingOptions } from '../../api/options.js'
+import type { StandardSchema } from '../../api/schema.js'
+import type { Duration } from '../../api/values.js'
 import { type ScopedNamespace, scopes } from '../../async/scope.js'
-import type { Duration, GetOrSetOptions, LoadingOptions, StandardSchema } from '../../cache.js'
 import { checkBoolean, checkFunction, checkText, numberOf } from '../../input/checks.js'
 import { FOREVER, parseDuration, parseDurationOrZero, parseWait } from '../../input/duration.js'
 import { tagsOf } from '../../input/entry-checks.js'

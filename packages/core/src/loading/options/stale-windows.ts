@@ -2,7 +2,8 @@
  * Lets `cachePut` keep a result past its TTL for `staleWhileRevalidate` and `staleIfError`, as `getOrSet` does. `set`
  * has no public option for this, so these stale windows are passed under a symbol.
  */
-import type { Duration, LoadingOptions, SetOptions } from '../../cache.js'
+import type { LoadingOptions, SetOptions } from '../../api/options.js'
+import type { Duration } from '../../api/values.js'
 import type { CheckedSetOptions } from '../../options/options.js'
 import { type CheckedLoading, checkLoading } from './options.js'
 

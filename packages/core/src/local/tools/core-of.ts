@@ -1,6 +1,6 @@
 /** Gives standalone functions such as `dump` access to a local cache's internals. */
 import { CacheConfigError } from '@mtaio/exceptions'
-import type { SyncCache } from '../../cache.js'
+import type { SyncCache } from '../../api/sync-cache.js'
 import { quoted } from '../../input/display.js'
 import type { SyncTTLCache } from '../sync-cache.js'
 

@@ -1,7 +1,7 @@
 /** Implements `inspect`, which shows the state of one key in a local cache. */
 
 import { CacheConfigError } from '@mtaio/exceptions'
-import type { Inspection } from '../../cache.js'
+import type { Inspection } from '../../api/sync-cache.js'
 import { findInternals } from '../../interop/internals.js'
 import { coreOf, type LocalCacheLike } from './core-of.js'
 

@@ -1,5 +1,6 @@
 /** Assertions and helpers that keep the conformance suite independent of any test runner. */
-import type { Cache, LoadContext } from '../../cache.js'
+import type { Cache } from '../../api/cache.js'
+import type { LoadContext } from '../../api/options.js'
 import { quoted } from '../../input/display.js'
 import { isError, typeTagOf } from '../../input/realms.js'
 

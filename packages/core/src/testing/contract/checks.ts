@@ -1,5 +1,7 @@
 /** Types that the conformance tests in this folder share. */
-import type { Cache, Duration, Load, LoadingOptions, LoadMany } from '../../cache.js'
+import type { Cache } from '../../api/cache.js'
+import type { Load, LoadingOptions, LoadMany } from '../../api/options.js'
+import type { Duration } from '../../api/values.js'
 
 /** The options that the conformance suite passes to `create`. Forward them to your cache's constructor. */
 export interface ContractOptions {

@@ -1,6 +1,6 @@
 /** Contract: statistics, events, start, stop and close. */
 import { CacheClosedError } from '@mtaio/exceptions'
-import type { Cache } from '../../cache.js'
+import type { Cache } from '../../api/cache.js'
 import { collect, equal, rejects, throws } from './assert.js'
 import type { Checks } from './checks.js'
 

@@ -3,7 +3,7 @@
  * same server.
  */
 import { CacheConfigError, CacheTransactionError } from '@mtaio/exceptions'
-import type { Cache } from '../../cache.js'
+import type { Cache } from '../../api/cache.js'
 import { equal, refuses, rejects, valuesOf } from './assert.js'
 import type { Checks } from './checks.js'
 

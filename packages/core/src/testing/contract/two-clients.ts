@@ -3,7 +3,7 @@
  * `second`.
  */
 import { CacheTransactionError } from '@mtaio/exceptions'
-import type { Cache } from '../../cache.js'
+import type { Cache } from '../../api/cache.js'
 import { collect, deferred, equal, rejects, sorted, valuesOf } from './assert.js'
 import type { Checks } from './checks.js'
 import { renewed } from './entries/sliding.js'

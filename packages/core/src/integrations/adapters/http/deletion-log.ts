@@ -8,7 +8,7 @@
  * Each deletion records a random ID. A response is only valid if that ID hasn't changed since its request started.
  */
 import { randomUUID } from 'node:crypto'
-import type { Cache } from '../../../cache.js'
+import type { Cache } from '../../../api/cache.js'
 import { bookkeepingFor } from '../bookkeeping.js'
 import { lifetime } from '../namespace.js'
 

@@ -1,5 +1,5 @@
 /** The body size limit and error handling that both HTTP stores share. */
-import type { Cache } from '../../../cache.js'
+import type { Cache } from '../../../api/cache.js'
 import { valid } from '../../../input/invalid.js'
 import { type Report, reportTo } from '../failures.js'
 import { storedBytes } from '../stored-bytes.js'

@@ -1,7 +1,7 @@
 /** A store for undici's cache interceptor. */
 import { Buffer } from 'node:buffer'
 import { Writable } from 'node:stream'
-import type { Cache } from '../../../cache.js'
+import type { Cache } from '../../../api/cache.js'
 import { namespaceFor } from '../namespace.js'
 import { PendingWrites } from '../pending-writes.js'
 import { DELETION_TTL, DeletionLog } from './deletion-log.js'

@@ -11,7 +11,7 @@
  */
 import { Buffer } from 'node:buffer'
 import { createHash, randomUUID } from 'node:crypto'
-import type { Cache } from '../../../cache.js'
+import type { Cache } from '../../../api/cache.js'
 import { lifetime } from '../namespace.js'
 
 /**

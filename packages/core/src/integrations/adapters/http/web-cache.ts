@@ -1,6 +1,6 @@
 /** Implements the Web Cache API (`CacheStorage` and `Cache`) on top of an mtaio cache. */
 import type { Buffer } from 'node:buffer'
-import type { Cache } from '../../../cache.js'
+import type { Cache } from '../../../api/cache.js'
 import { lifetime, listOf, namespaceFor } from '../namespace.js'
 import { DeletionLog } from './deletion-log.js'
 import { GuardedCache } from './guarded-cache.js'

@@ -9,7 +9,7 @@
  * merges them into `forgotten`.
  */
 import { CacheConnectionError, CacheQuorumError, CacheTransactionError } from '@mtaio/exceptions'
-import type { Cache } from '../../../cache.js'
+import type { Cache } from '../../../api/cache.js'
 import { expiryAt, type History, hashOfTag, merge, NO_HISTORY, now } from './history.js'
 
 type Row = [tagHash: number, expiredAt: number, staleAt: number, staleUntil: number]

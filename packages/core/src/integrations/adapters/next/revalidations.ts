@@ -15,7 +15,7 @@
  * let cache hits skip the log.
  */
 
-import type { Cache } from '../../../cache.js'
+import type { Cache } from '../../../api/cache.js'
 import { isLocal } from '../../../interop/internals.js'
 import { bookkeepingFor } from '../bookkeeping.js'
 import { digestOf } from '../digest.js'

@@ -2,7 +2,7 @@
  * Reads revalidations in the legacy format, which has one record per tag. These records are no longer written, and
  * expire after a year.
  */
-import type { Cache } from '../../../cache.js'
+import type { Cache } from '../../../api/cache.js'
 import { type History, merge, NEVER, now } from './history.js'
 
 /** A tag's revalidation in the legacy format. Times are in milliseconds since the epoch. */

@@ -1,6 +1,6 @@
 /** Entries that become stale or expire when one of their tags is revalidated. */
 
-import type { Cache } from '../../../cache.js'
+import type { Cache } from '../../../api/cache.js'
 import { warn } from '../../../input/warn.js'
 import { internalsOf } from '../../../interop/internals.js'
 import { isOutage, type Report, reportTo } from '../failures.js'

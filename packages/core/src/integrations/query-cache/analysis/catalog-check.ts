@@ -3,7 +3,7 @@
  * run it, so analyses and cached results are only valid for one catalog version. The follower decides when to check.
  */
 import { CacheConfigError } from '@mtaio/exceptions'
-import type { Cache } from '../../../cache.js'
+import type { Cache } from '../../../api/cache.js'
 import type { Table } from '../../cdc/tables.js'
 import type { Queries } from '../../postgres/queries.js'
 import { digestOf } from '../digest.js'

@@ -6,8 +6,8 @@
 
 import { CacheConfigError } from '@mtaio/exceptions'
 import { runDetached } from '#runtime'
+import type { Cache } from '../../../api/cache.js'
 import { systemClock, withTimeout } from '../../../async/clock.js'
-import type { Cache } from '../../../cache.js'
 import { LONG_AGO } from '../../../input/duration.js'
 import { internalsOf, isLocal } from '../../../interop/internals.js'
 import { LocalCursorStore, lagOf, SharedCursorStore } from '../../cdc/cursor.js'

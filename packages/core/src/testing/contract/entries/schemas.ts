@@ -2,7 +2,7 @@
  * Contract: a schema validates writes and is applied once per read. Cached values that fail validation count as misses.
  */
 import { CacheConfigError, CacheValueError } from '@mtaio/exceptions'
-import type { StandardSchema } from '../../../cache.js'
+import type { StandardSchema } from '../../../api/schema.js'
 import { collect, equal, refuses, rejects, throws, valuesOf } from '../assert.js'
 import type { Checks } from '../checks.js'
 

@@ -3,7 +3,7 @@
  * window has passed, and may send it after the read returns.
  */
 import { CacheConfigError } from '@mtaio/exceptions'
-import type { Cache } from '../../../cache.js'
+import type { Cache } from '../../../api/cache.js'
 import { collect, equal, refuses, rejects, until } from '../assert.js'
 import type { Checks } from '../checks.js'
 import { BAD_DURATIONS } from './expiry.js'

@@ -1,6 +1,6 @@
 /** Contract: single keys and their values. */
 import { CacheConfigError, CacheKeyError, CacheValueError } from '@mtaio/exceptions'
-import type { Cache } from '../../../cache.js'
+import type { Cache } from '../../../api/cache.js'
 import { equal, refuses, rejects, valuesOf } from '../assert.js'
 import type { Checks } from '../checks.js'
 

@@ -3,7 +3,8 @@
  * load, and let callers abort.
  */
 import { CacheClosedError, CacheConfigError, CacheKeyError, CacheLoadError, CacheValueError } from '@mtaio/exceptions'
-import type { Cache, LoadContext, LoadMany } from '../../../cache.js'
+import type { Cache } from '../../../api/cache.js'
+import type { LoadContext, LoadMany } from '../../../api/options.js'
 import { deferred, equal, missed, refuses, rejects, until, valuesOf } from '../assert.js'
 import type { Checks } from '../checks.js'
 import { BAD_DURATIONS } from '../entries/expiry.js'

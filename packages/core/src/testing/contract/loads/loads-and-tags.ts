@@ -1,5 +1,6 @@
 /** Contract: invalidating a tag only affects the in-flight loads that have it, including those that add it later. */
-import type { Cache, GetOrSetOptions, Load } from '../../../cache.js'
+import type { Cache } from '../../../api/cache.js'
+import type { GetOrSetOptions, Load } from '../../../api/options.js'
 import { deferred, equal, missed, rejects, until } from '../assert.js'
 import type { Checks } from '../checks.js'
 
