@@ -107,6 +107,19 @@ describe('HttpCacheStore, with undici and a real server', () => {
     },
   )
 
+  it.each(['X-Shop', 'X-Store-Code', 'X-Forwarded-Host', 'Origin', 'Uid'])(
+    "caches a separate response for each %s, although its name doesn't look like a credential",
+    async (name) => {
+      const { get, runs } = await open((request, response) => {
+        response.writeHead(200, cacheable).end(request.headers[name.toLowerCase()])
+      })
+      for (const shop of ['north', 'south', 'north', 'south']) {
+        expect((await get('/orders', { headers: { [name]: shop } })).text).toBe(shop)
+      }
+      expect(runs()).toBe(2)
+    },
+  )
+
   it('separates API keys when the origin only varies by another credential, in any header order', async () => {
     const { get, runs } = await open((request, response) => {
       response.writeHead(200, { ...cacheable, vary: 'Cookie' }).end(request.headers['x-api-key'])

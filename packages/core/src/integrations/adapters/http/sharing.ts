@@ -9,11 +9,21 @@ export interface SharingDirectives {
   's-maxage'?: number
 }
 
-/** Matches the names of headers that prove who is calling. A false match only lowers the hit rate. */
-const SECRET = /auth|cert|cookie|credential|jwt|key|passw|secret|session|signature|token/i
-/** Matches the names of headers that say who a call is for. A gateway or service sends one secret for all its users. */
-const IDENTITY =
-  /account|behalf|client-?id|customer|email|identity|org|principal|project|role|tenant|user(?!-?agent)|workspace/i
+/**
+ * The headers that never say who a request is from or for. Any other name could, such as `X-Shop`, so it counts as a
+ * credential. A header that's missing from this list only lowers the hit rate.
+ */
+const IMPERSONAL_HEADERS = [
+  // Content negotiation, which the origin declares with `Vary`.
+  /^accept(-charset|-encoding|-language)?$/i,
+  /(^|-)user-agent$/i,
+  // Caching and transport.
+  /^(cache-control|pragma|if-(match|modified-since|none-match|range|unmodified-since))$/i,
+  /^(connection|content-length|content-type|date|keep-alive|priority|sec-fetch-.*|te)$/i,
+  // Tracing, whose values differ for every request.
+  /(^|-)(correlation|request|trace)-id$/i,
+  /^(b3|baggage|newrelic|sentry-trace|traceparent|tracestate|x-b3-.*|x-cloud-trace-context|x-datadog-.*)$/i,
+]
 
 /** Returns a string that's the same for two requests only if they have the same credentials. */
 export function credentialsOf(headers: RequestHeaders = {}): string {
@@ -22,7 +32,7 @@ export function credentialsOf(headers: RequestHeaders = {}): string {
 }
 
 function isCredential(name: string): boolean {
-  return SECRET.test(name) || IDENTITY.test(name)
+  return !IMPERSONAL_HEADERS.some((pattern) => pattern.test(name))
 }
 
 /** Returns whether the origin allows a response to be reused for other credentials (RFC 9111, section 3.5). */

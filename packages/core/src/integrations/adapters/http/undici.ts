@@ -54,8 +54,8 @@ const SAFE_METHODS = ['GET', 'HEAD', 'OPTIONS', 'TRACE']
  * A store for undici's cache interceptor. It keeps responses in the cache's `undici` namespace. If the cache fails, the
  * error goes to `onError` and the request continues as a cache miss. Requires at least undici 7.30.2 or 8.12.4.
  *
- * Unless a response has `public` or `s-maxage`, it's only reused for requests with the same credentials, such as
- * cookies and API keys.
+ * Unless a response has `public` or `s-maxage`, it's only reused for requests with the same credentials. Every header
+ * counts as one, except those for content negotiation, caching, transport, and tracing.
  *
  * @example
  * import { Agent, interceptors } from 'undici'
