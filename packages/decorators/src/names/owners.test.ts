@@ -101,6 +101,26 @@ it('refuses a wrapped function that uses `this instanceof`, unless the answer is
   expect(await memoize(new TTLCache(), mock).call(new Admins())).toBe('called')
 })
 
+it('refuses a wrapped function that uses `this` as the key of a WeakMap, until it has keyThis', async () => {
+  const tenants = new WeakMap<object, string>()
+  async function tenantOf(this: object): Promise<string> {
+    return tenants.get(this) ?? 'public'
+  }
+  const [north, south] = [{}, {}]
+  tenants.set(north, 'north').set(south, 'south')
+  await expect(memoize(new TTLCache(), tenantOf).call(north)).rejects.toThrow(/needs `keyThis`/)
+
+  const keyed = memoize(new TTLCache(), tenantOf, { keyThis: (self: object) => tenants.get(self) })
+  expect([await keyed.call(north), await keyed.call(south)]).toEqual(['north', 'south'])
+})
+
+it('lets a test inspect the `this` that a spy recorded, as Sinon does to describe a call', async () => {
+  const spy = vi.fn(async () => 'row')
+  const api = { find: memoize(new TTLCache(), spy) }
+  await api.find()
+  expect(Object.keys(spy.mock.contexts[0] as object)).toEqual([])
+})
+
 it('keeps one untagged key per result until spellings conflict, and then both get hits', async () => {
   const cache = new TTLCache()
   const load = vi.fn(async (query: object) => Object.keys(query).join())

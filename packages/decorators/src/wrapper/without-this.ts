@@ -3,9 +3,13 @@
  * `api.findUser()`, and its source doesn't reliably show whether it's used. So it gets one that throws when it's read.
  */
 import { CacheConfigError } from '@mtaio/exceptions'
+import { sourceOf } from '../keys/function-source.js'
 import { isPlainObject } from '../keys/plain-objects.js'
 import { nameOf } from '../messages.js'
 import type { Subject } from '../names/members.js'
+
+/** Matches a lookup such as `tenants.get(this)`. A `WeakMap` uses only its key's identity, which no trap can see. */
+const THIS_AS_KEY = /\.(get|has|set)\(this[,)]/
 
 export async function callWithoutThis(subject: Subject, self: object, args: unknown[]): Promise<unknown> {
   let refusal: CacheConfigError | undefined
@@ -16,6 +20,7 @@ export async function callWithoutThis(subject: Subject, self: object, args: unkn
     )
     throw refusal
   }
+  if (THIS_AS_KEY.test(sourceOf(subject.original))) refuse()
   const traps: ProxyHandler<object> = {
     get: refuse,
     set: refuse,
@@ -35,6 +40,9 @@ export async function callWithoutThis(subject: Subject, self: object, args: unkn
     const isOfPrivateField = error instanceof TypeError && /\bprivate (member|field|method)/.test(error.message)
     if (refusal !== undefined || isOfPrivateField) refuse()
     throw error
+  } finally {
+    // A spy records its `this`, and Sinon reads that later to describe the call, as in a failed assertion.
+    if (isSpy(subject.original)) for (const name of Object.keys(traps)) Reflect.deleteProperty(traps, name)
   }
 }
 
