@@ -1,8 +1,7 @@
 // @vitest-environment-options { "needsSqlite": true }
 /** Once a refresh (a forced load) returns, no client reads the previous value, and unrelated entries are intact. */
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { Cache, GetOrSetOptions } from '@mtaio/core'
-import { ManualClock } from '@mtaio/core/testing'
+import { type Cache, type GetOrSetOptions, systemClock } from '@mtaio/core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { openFile, tempPath } from '#kit/clients/cache-files.js'
 import { cachePairs } from '#kit/clients/cache-pairs.js'
@@ -41,7 +40,10 @@ async function beginRefresh(cache: Cache<any>, key = 'k', options: GetOrSetOptio
 it.each(cachePairs())(
   'a forced load leaves no stale value even if it takes six minutes or overlaps 320 touches %s',
   async (_, open) => {
-    const clock = new ManualClock()
+    // A `ManualClock` would send the loads' background checks and time them out in one step. If that marked the server
+    // as down, the client would then wait for timers that never fire. So only the time skips ahead.
+    let skipped = 0
+    const clock = { now: () => systemClock.now() + skipped, setTimer: systemClock.setTimer }
     const [a, b] = await open({ clock })
     await populate(a, ['renewed', 'slow', 'no row', 'overlapped', 'written'])
     const renewed = await beginRefresh(a, 'renewed')
@@ -54,7 +56,7 @@ it.each(cachePairs())(
     )
     await b.set('written', 'later', { ttl: '1d' })
     await b.delete('other')
-    await clock.advance(360_000)
+    skipped = 360_000
     const later = await beginRefresh(b, 'overlapped')
     await Promise.all([slow!('new'), noRow!(undefined), overlapped!('new'), written!('new')])
     expect([...(await b.getMany(['slow', 'no row', 'overlapped'])).values()]).not.toContain('old')
