@@ -47,9 +47,9 @@ function runInMemory(api: object, clock = new ManualClock()): Promise<Declared> 
 }
 
 /** Follows the sentence below the recipe. The long `operationTimeout` keeps a stalled machine from causing misses. */
-function runOnRedis(api: Api, redis: RedisServer, namespace = 'tokens'): Promise<Declared> {
+function runOnRedis(api: Api, redis: RedisServer, namespace = 'tokens', more = {}): Promise<Declared> {
   const code = RECIPE.replace('new TTLCache', 'open').replace('loading: {', `$& ${spanWith(PAGE, 'singleFlight')},`)
-  const open = (options: object) => openCache([redis], { ...options, namespace, operationTimeout: '20s' })
+  const open = (options: object) => openCache([redis], { ...options, ...more, namespace, operationTimeout: '20s' })
   return runRecipe(code, { ...api, open })
 }
 
@@ -210,6 +210,19 @@ describe.runIf(requireRedis())('on one Redis server', () => {
     await programs[1].tokens.close()
     expect(await statusesOf50([await runOnRedis(mail, redis, 'mail')])).toEqual([200])
     expect(mail.requestToken).toHaveBeenCalledTimes(1)
+  })
+
+  it('with the advised near cache, calls keep their token after Redis stops', async () => {
+    const [redis, api] = await Promise.all([startRedisServer(), startApi()])
+    const advised = await evaluate<object>(`return { ${spanWith(PAGE, 'nearCache')} }`, {})
+    const { tokens, callApi } = await runOnRedis(api, redis, 'tokens', advised)
+    tokens.on('error', () => {})
+    await callApi('users')
+    await redis.kill()
+    await callApi('users')
+    api.requestToken.mockClear()
+    for (let call = 0; call < 5; call++) expect(await callApi('users')).toMatchObject({ status: 200 })
+    expect(api.requestToken).not.toHaveBeenCalled()
   })
 
   it('calls still reach the API after Redis stops, with a new token each', async () => {
