@@ -223,7 +223,10 @@ export interface LoadingOptions {
 
 /** Options for a `getOrSet` or `getOrSetMany` call. Numeric durations are in **seconds**. */
 export interface GetOrSetOptions extends LoadingOptions {
-  /** Cancels this caller's wait. Other callers that share the load keep waiting. */
+  /**
+   * Cancels this caller's wait. Other callers that share the load keep waiting. If every caller cancels, the result
+   * isn't cached.
+   */
   signal?: AbortSignal | undefined
   /**
    * Calls the loader even if a value is cached. A load that started earlier never overwrites the result.
