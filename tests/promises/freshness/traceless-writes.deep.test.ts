@@ -37,7 +37,8 @@ describe.runIf(requireRedis()).each(SINGLE_COPY_ON_REDIS)('on %s', (_, start) =>
     for (let user = 0; user < 300; user++)
       await expect(writer.namespace(`u${user}`).set('cart', 'v'.repeat(300))).rejects.toMatchObject({ code: 'OOM' })
     const logs = await Promise.all(masters.map((master) => command(master, 'KEYS', 'mtaio#//prefixes*')))
-    expect(logs.flat()).toHaveLength(64)
+    // The root namespace's log serves for all but the first 64.
+    expect(logs.flat()).toHaveLength(65)
   })
 
   it("a load isn't stored after a set that was invalidated and swept", async () => {

@@ -6,7 +6,7 @@
  */
 import type { Cache, SetOptions, Transaction } from '@mtaio/core'
 import { type CacheInternals, type Fence, type InvalidationCheck, internalsOf, tagsOf } from '@mtaio/core/engine'
-import { CacheTransactionError } from '@mtaio/exceptions'
+import { CacheConnectionError, CacheTransactionError } from '@mtaio/exceptions'
 
 export class KeyWatch {
   /** Resolves to whether the watch has started. It never rejects, because a cache outage mustn't prevent the write. */
@@ -15,6 +15,7 @@ export class KeyWatch {
   readonly #transaction: Transaction<unknown>
   readonly #fence: Fence | undefined
   #wasInvalidatedInStore: InvalidationCheck | undefined
+  #startError: unknown
 
   /**
    * @param key - `undefined` if the function has yet to assign the ID. Nobody else can change that row.
@@ -36,14 +37,19 @@ export class KeyWatch {
       ])
       this.#wasInvalidatedInStore = check
       return true
-    } catch {
+    } catch (error) {
+      this.#startError = error
       return false
     }
   }
 
   /** Returns whether the key now holds a value that's up to date. If not, the caller must delete the key. */
   async store(key: string, value: unknown, options: SetOptions): Promise<boolean> {
-    if (!(await this.started)) return false
+    if (!(await this.started)) {
+      // A full Redis Cluster can reject the watch itself. That counts as a rejected write, which leaves no tombstone.
+      if (isOutOfMemory(this.#startError)) throw this.#startError
+      return false
+    }
     const tags = tagsOf(options.tags ?? [])
     try {
       await this.#transaction.set(key, value, options)
@@ -61,4 +67,8 @@ export class KeyWatch {
     if (this.#fence) this.#internals.namespace.fences.close(this.#fence)
     return this.#transaction.rollback()
   }
+}
+
+export function isOutOfMemory(error: unknown): boolean {
+  return error instanceof CacheConnectionError && error.code === 'OOM'
 }

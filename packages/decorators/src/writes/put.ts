@@ -5,13 +5,13 @@
  * function runs. If anything has changed or invalidated the key by then, in any process, the put deletes it instead.
  */
 import type { SetOptions } from '@mtaio/core'
-import { CacheConfigError, CacheConnectionError } from '@mtaio/exceptions'
+import { CacheConfigError } from '@mtaio/exceptions'
 import { deletionsOf, isInTransaction, removeChanged } from '../invalidation/changes.js'
 import { type Address, fingerprintOf } from '../keys/address.js'
 import { isObject } from '../keys/snapshot.js'
 import { nameOf, throwWithoutArguments } from '../messages.js'
 import type { Decorated } from '../wrapper/decorated.js'
-import { KeyWatch } from './key-watch.js'
+import { isOutOfMemory, KeyWatch } from './key-watch.js'
 import { expectedTagsOf, putOptionsOf } from './put-options.js'
 import { runWrite } from './running-writes.js'
 import { checkedTarget, keysOf, type Target, targetOf, UNKNOWN_INSTANCE } from './target.js'
@@ -124,8 +124,7 @@ async function storeOrRemove(
       for (const { reader } of readers) reader.conflicts.resolve(entry.address)
     } catch (error) {
       // A rejected commit changes nothing, but the row has changed. `delete` would add a tombstone to a full server.
-      const isFull = error instanceof CacheConnectionError && error.code === 'OOM'
-      if (isFull && internals.kind === 'shared') {
+      if (isOutOfMemory(error) && internals.kind === 'shared') {
         const [cleanUp] = await Promise.allSettled([internals.cleanUpRejected(key, error)])
         if (cleanUp.status === 'fulfilled') settledKey = key
       }

@@ -3,10 +3,11 @@
  * namespace's log (`../format/prefix-log.ts`), and the namespace's marker tells loads to check that log.
  */
 import type { CacheError } from '@mtaio/exceptions'
+import { watchedKeyOf } from '../../store/watched-key.js'
 import { NO_TAGS } from '../format/envelope.js'
-import { type KeySpace, unusedKeyBeside } from '../format/keys.js'
+import { KeySpace, unusedKeyBeside } from '../format/keys.js'
 import { INVALIDATION_TTL } from '../format/marker.js'
-import { encodePrefix } from '../format/prefix-log.js'
+import { encodePrefix, nestedItemOf } from '../format/prefix-log.js'
 import { markerOperation, NO_MARKERS, Opcode } from '../format/script-arguments.js'
 import { NO_VERSION } from '../format/version.js'
 import type { OperationContext } from '../per-server/operation-context.js'
@@ -15,8 +16,9 @@ import type { SendToMarkers } from '../per-server/slot-strategy.js'
 import type { ReplicaSet } from '../replicas/replica-set.js'
 
 /**
- * A client logs rejected writes in at most this many namespaces per `INVALIDATION_TTL`. Each takes a log and a marker, so
- * a namespace per user would otherwise keep the server full.
+ * A client logs rejected keys in at most this many namespaces per `INVALIDATION_TTL`. Each takes a log and a marker, so a
+ * namespace per user would otherwise keep the server full. Further namespaces are named in the root namespace's log
+ * instead, which stops all their loads.
  */
 const MAX_NAMESPACES = 64
 
@@ -47,9 +49,15 @@ export class KeyFences {
   /** Also stops the loads of longer keys that start with this one. Resolves to an error on failure. */
   async add(space: KeySpace, name: string, call: OperationContext): Promise<CacheError | undefined> {
     const { all, time, slotStrategy } = this.replicas
-    if (!this.#admits(space.path)) return undefined
-    const mark = await logPrefix(all[0]!, space, name, time.now() * 1000, call)
-    return typeof mark === 'function' ? mark(slotStrategy.spaceMarkersOf(space, space.keyOf(name)), call) : mark
+    const hasOwnLog = space.names.length === 0 || this.#admits(space.path)
+    const owner = hasOwnLog ? space : new KeySpace(space.root)
+    const mark = await logPrefix(all[0]!, owner, hasOwnLog ? name : nestedItemOf(space), time.now() * 1000, call)
+    if (typeof mark !== 'function') return mark
+    // A running `cachePut` watches another key. In a Redis Cluster, its slot has its own markers.
+    const markerSets = [name, watchedKeyOf(name)].map((each) => slotStrategy.spaceMarkersOf(owner, space.keyOf(each)))
+    if (markerSets[0]![0] === markerSets[1]![0]) markerSets.pop()
+    const errors = await Promise.all(markerSets.map((markers) => mark(markers, call)))
+    return errors.find((error) => error !== undefined)
   }
 
   #admits(path: string): boolean {

@@ -7,6 +7,7 @@
  */
 import type { InvalidationCheck } from '@mtaio/core/engine'
 import type { Lookup } from '../../store/cache-store.js'
+import { watchedKeyOf } from '../../store/watched-key.js'
 import type { CallSettings } from '../client.js'
 import type { Entries } from '../entries.js'
 
@@ -17,7 +18,7 @@ export async function watchInvalidations<T>(
   expectedTags: readonly string[],
 ): Promise<InvalidationCheck> {
   const { client, store } = entries
-  const unusedKey = `${key}#watched`
+  const unusedKey = watchedKeyOf(key)
   const read = (tags: readonly string[] | undefined): Promise<Lookup> => {
     const options = { withValue: false, purpose: 'load', tags } as const
     return client.limit(entries.read(unusedKey, options, client.call(settings)), settings.signal)

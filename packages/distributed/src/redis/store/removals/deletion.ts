@@ -9,10 +9,11 @@ import type { RedisLookup } from '../../per-server/redis-lookup.js'
 import { readAllReplicas } from '../../replicas/reads/quorum-read.js'
 import type { ReplicaSet } from '../../replicas/replica-set.js'
 import { replicate, type WriteRequest } from '../../replicas/writes/quorum-write.js'
+import { isTransient } from '../../transport/errors.js'
 import { partOf, type RedisContext } from '../context.js'
 import { HEADER_ONLY, readEntry } from '../reads.js'
 import { buildRecordWrite } from '../writes/new-record.js'
-import { queueDeletion, queueForUnreachableOwners, queueTombstone } from './retry-deletions.js'
+import { isDeliverableLater, queueDeletion, queueForUnreachableOwners, queueTombstone } from './retry-deletions.js'
 
 /**
  * The fraction of a deletion's remaining time that's reserved for writing the tombstone, unless a slow network needs
@@ -90,10 +91,13 @@ export async function removeIfPresent(
   const { replicas } = context
   // Without a tombstone, a running load could store the value that the rejected write has outdated. This goes first, so
   // that the read below finds any value that was stored in the meantime. If it fails, that value must still be deleted.
-  if (replicas.all.length === 1 && replicas.all[0]!.isUp && replicas.time.isKnown)
-    await context.keyFences.add(space, name, partOf(replicas, call, 1 / 2))
+  const canFence = replicas.all.length === 1 && replicas.all[0]!.isUp && replicas.time.isKnown
+  const fenceError = canFence ? await context.keyFences.add(space, name, partOf(replicas, call, 1 / 2)) : undefined
   const wasLive = await removeEntry(context, space, name, call, (found) => {
     if (mayHoldValue(found)) return true
+    // The server rejects every write, as with `MISCONF`, so a load can only store its value once that has ended.
+    const isRejecting = isDeliverableLater(fenceError) && !isTransient(fenceError)
+    if (isRejecting) queueTombstone(replicas, replicas.all[0]!, space.keyOf(name))
     queueForUnreachableOwners(replicas, space, name, found)
     return false
   })

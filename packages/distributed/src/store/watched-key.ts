@@ -1,0 +1,7 @@
+/**
+ * Returns the key that `cachePut` reads to notice invalidations of `key`. It's never written, and matches the same
+ * prefixes. See `../shared-cache/interop/invalidation-watch.ts`.
+ */
+export function watchedKeyOf(key: string): string {
+  return `${key}#watched`
+}
