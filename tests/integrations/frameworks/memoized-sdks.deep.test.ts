@@ -81,14 +81,6 @@ const INSTANCE_CALLS: Record<string, { call(prompt: string): unknown; read(resul
     call: (prompt) => streamText({ model: model(), prompt }),
     read: (result) => collect(result.textStream),
   },
-  'an OpenAI stream runner': {
-    call: (prompt) => completions().stream(request(prompt)),
-    read: (runner) => runner.finalContent(),
-  },
-  'an OpenAI tool runner': {
-    call: (prompt) => completions().runTools({ ...request(prompt), tools }),
-    read: (runner) => runner.finalContent(),
-  },
   'an axios response': { call: getWithAxios, read: (response) => response.data },
 }
 
@@ -126,6 +118,16 @@ describe.each(['a TTLCache', ...BACKENDS])('memoize on %s', (backend) => {
   it('gives each caller its own OpenAI stream', async () => {
     const { cache } = await openBackend(backend)
     const open = async (prompt: string) => completions().create({ ...request(prompt), stream: true })
+    const cached = memoize(cache, open, { namespace: 'open' })
+    const expected = await collect(await open('cats'))
+    api.requests.length = 0
+    expect(await missJoinAndHit(async () => collect(await cached('cats')))).toEqual(Array(4).fill(expected))
+    expect(api.requests).toHaveLength(4)
+  })
+
+  it('gives each caller its own OpenAI runner, so that none misses its chunks', async () => {
+    const { cache } = await openBackend(backend)
+    const open = async (prompt: string) => completions().stream(request(prompt))
     const cached = memoize(cache, open, { namespace: 'open' })
     const expected = await collect(await open('cats'))
     api.requests.length = 0

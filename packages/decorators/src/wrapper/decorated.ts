@@ -254,15 +254,6 @@ export class Decorated {
       warnAbout(this, 'stream', `${text}: read it in the function, and return its contents`, 'MTAIO_STREAM_RESULT')
       return 0
     }
-    if (stream === 'runner') {
-      const text = `${nameOf(this)} returned an unfinished stream, whose chunks later callers will miss`
-      warnAbout(
-        this,
-        'stream',
-        `${text}: await its final result in the function, and return that`,
-        'MTAIO_STREAM_RESULT',
-      )
-    }
     const chosen = typeof ttl === 'function' ? ttl.call(self, result) : ttl
     return typeof chosen === 'number' && chosen <= 0 ? 0 : chosen
   }

@@ -2,15 +2,13 @@
 
 /**
  * - `standard`: an iterator, a Node.js or web stream, or a `Response`.
- * - `sdk`: an SDK's stream, such as OpenAI's. Other async iterables may replay their items, so they don't count.
- * - `runner`: an SDK's runner that's still receiving its reply. It collects the reply, so methods such as
- *   `finalContent()` work on hits, but its events aren't repeated.
+ * - `sdk`: an SDK's stream, such as OpenAI's, or a runner that's still receiving its reply and won't repeat its
+ *   chunks. Other async iterables may replay their items, so they don't count.
  */
-type StreamKind = 'standard' | 'sdk' | 'runner'
+type StreamKind = 'standard' | 'sdk'
 
 export function isReadOnce(value: unknown): boolean {
-  const kind = streamIn(value)
-  return kind === 'standard' || kind === 'sdk'
+  return streamIn(value) !== undefined
 }
 
 /** Returns the kind of unread stream that a value is, or holds, as S3's responses do. */
@@ -21,8 +19,8 @@ export function streamIn(value: unknown): StreamKind | undefined {
   // Look only inside plain objects and NestJS's `StreamableFile`, because a client may hold a stream of its own.
   if (!isPlain(value) && !hasMethod(value, 'getStream')) return kind
   for (const name of Object.keys(value)) {
-    // A runner can be cached, so keep looking for a stream that can't.
-    if (kind !== undefined && kind !== 'runner') break
+    // A standard stream is always refused, so keep looking for one.
+    if (kind === 'standard') break
     // Read the descriptor, because a getter may open a connection or throw.
     kind = kindOf(Object.getOwnPropertyDescriptor(value, name)?.value) ?? kind
   }
@@ -40,8 +38,8 @@ function kindOf(value: unknown): StreamKind | undefined {
   if ('write' in value && (hasMethod(value, 'unref') || hasMethod(value, 'log'))) return undefined
   if (['getReader', 'read', 'next'].some((name) => hasMethod(value, name))) return 'standard'
   if (!('toReadableStream' in value || 'abort' in value)) return undefined
-  if (!('ended' in value)) return 'sdk'
-  return value.ended ? undefined : 'runner'
+  // A runner that has ended is only a holder of its reply.
+  return 'ended' in value && value.ended ? undefined : 'sdk'
 }
 
 /** A collection can have a `next` method too, as a page or a Cheerio selection does, but it isn't its own iterator. */
