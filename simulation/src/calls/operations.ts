@@ -1,5 +1,6 @@
 /** Lists every simulated operation, and lets a client start several without awaiting them. */
 import type { StandardSchema } from '@mtaio/core'
+import { findInternals } from '@mtaio/core/engine'
 import type { SharedCache } from '../../../packages/distributed/src/shared-cache/types.js'
 import { optionsOf, type RecordedClient } from '../recording/recorded-client.js'
 import { databaseTransaction } from './database-transaction.js'
@@ -44,8 +45,8 @@ function handleOf(actor: Actor, { namespace, view, leavesAfter = 1 }: Step): Rec
     // With an async schema, a write is ordered by when its validation finishes.
     return client.through(handle, { isOrdered: view === 'schema' })
   }
-  // In-memory caches don't have `with()`.
-  if (!('with' in client.cache)) return client
+  // In-memory caches have no timeout, signal, or replicas.
+  if (!isShared(client)) return client
   const cache = client.cache as SharedCache
   if (view === 'signal') return client.through(cache.with({ signal: signalOf(actor, leavesAfter) }))
   return view === 'consistency'
@@ -58,8 +59,12 @@ function handleOf(actor: Actor, { namespace, view, leavesAfter = 1 }: Step): Rec
  * unchanged.
  */
 export function withTimeout(client: RecordedClient, timeout: number): RecordedClient {
-  if (!('with' in client.cache)) return client
+  if (!isShared(client)) return client
   return client.through((client.cache as SharedCache).with({ timeout }), { patience: timeout * 1000 })
+}
+
+function isShared({ cache }: RecordedClient): boolean {
+  return findInternals(cache)?.kind === 'shared'
 }
 
 function schemaOf(validate: StandardSchema['~standard']['validate']): StandardSchema {

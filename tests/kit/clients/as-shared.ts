@@ -9,6 +9,7 @@ export function asShared<T>(cache: Cache<T>, overrides: object = {}): Cache<T> {
       if (name === INTERNALS)
         return { ...internalsOf(target), kind: 'shared', asOriginals: () => proxy, watchInvalidations }
       if (Object.hasOwn(overrides, name)) return Reflect.get(overrides, name)
+      if (name === 'with') return () => proxy
       const member: unknown = Reflect.get(target, name)
       return typeof member === 'function' ? member.bind(target) : member
     },

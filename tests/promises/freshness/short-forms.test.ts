@@ -13,7 +13,7 @@ const HANDLES: Record<string, (cache: Cache) => Cache> = {
   'the cache': (cache) => cache,
   'a namespace with a default TTL': (cache) => cache.namespace('n', { defaultTtl: '10h' }),
   'a traced handle with a timeout'(cache) {
-    const handle = 'with' in cache ? (cache as SharedCache).with({ timeout: '20s' }) : cache
+    const handle = 'sync' in cache ? cache : (cache as SharedCache).with({ timeout: '20s' })
     onTestFinished(traceCaches({ handle }))
     return handle
   },

@@ -79,7 +79,7 @@ async function expectUnchanged(cache: Cache): Promise<void> {
 describe.each(BACKENDS)('in %s', (_, urlOf) => {
   it('a cache and its handles refuse an argument that they would ignore', async () => {
     const root = await open(urlOf)
-    const limited = (root as Partial<SharedCache>).with?.({ timeout: '30s' }) ?? root
+    const limited = 'sync' in root ? root : (root as SharedCache).with({ timeout: '30s' })
     for (const cache of [root, root.namespace('users'), limited]) {
       await fill(cache)
       await expectRefused(cache, [...CACHE_CALLS, ['getOrSetMany', ['new'], () => ({ new: 1 }), '5m', { tags }]])

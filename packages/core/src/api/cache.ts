@@ -7,6 +7,7 @@
  */
 import type { CacheEvents, CacheStats } from './events.js'
 import type {
+  ConsistencyOptions,
   Expiry,
   GetOrSetOptions,
   IfUndefined,
@@ -309,8 +310,8 @@ export interface Cache<T = any, Input = T> extends AsyncDisposable, AsyncIterabl
   set(key: string, value: Input, ttl?: Duration | SetOptions): Promise<void>
   /**
    * Stores a value only if the key is missing or expired, and returns whether it did. The operation is atomic, so only
-   * one of several concurrent callers succeeds. However, a server failure or network partition can let a second caller
-   * succeed too.
+   * one of several concurrent callers succeeds. However, a server that loses its latest writes, as in a failover, can let
+   * a second caller succeed too.
    *
    * @param ttl - The time to live, in **seconds** or as a string such as `'5m'`, or a {@link SetOptions} object.
    *   Defaults to the cache's `defaultTtl`.
@@ -367,8 +368,8 @@ export interface Cache<T = any, Input = T> extends AsyncDisposable, AsyncIterabl
   delete(key: string): Promise<boolean>
   /**
    * Atomically deletes a key and returns its value, or `undefined` on a miss. Only one of several concurrent callers
-   * gets the value, which is useful for one-time tokens. However, a server failure or network partition can let a
-   * second caller get it too.
+   * gets the value, which is useful for one-time tokens. However, a server that loses its latest writes, as in a
+   * failover, can let a second caller get it too.
    *
    * @example
    * const tokens = cache.namespace<number>('tokens', { originals: true })
@@ -524,6 +525,15 @@ export interface Cache<T = any, Input = T> extends AsyncDisposable, AsyncIterabl
    */
   transaction(): Transaction<T, Input>
 
+  /**
+   * Returns a view of this cache that applies a consistency level to each operation. A cache in memory has nothing to
+   * choose from, and returns itself. Shared caches also accept `timeout` and `signal`.
+   *
+   * @throws `CacheConfigError` if an option is invalid.
+   * @example
+   * await cache.with({ consistency: 'one' }).increment('views')
+   */
+  with(options: ConsistencyOptions): Cache<T, Input>
   /**
    * Returns a snapshot of this process's statistics, such as hits, misses, and loads. Nested namespaces aren't
    * included, because each has its own statistics.

@@ -249,6 +249,17 @@ export interface GetOrSetOptions extends LoadingOptions {
   schema?: StandardSchema | undefined
 }
 
+/** The option of `cache.with` that every cache accepts. It has no effect unless the cache has standalone replicas. */
+export interface ConsistencyOptions {
+  /**
+   * How many replicas an operation waits for: one, a majority, or all. `'quorum'` and `'all'` reject with a
+   * `CacheQuorumError` if too few respond. With `'one'`, `add`, `take`, and `increment` fail over to another server
+   * instead of rejecting with `UNCONFIRMED`, so a failure can cause a second winner or lose increments. Setting this
+   * option bypasses the near cache.
+   */
+  consistency?: 'one' | 'quorum' | 'all' | undefined
+}
+
 /** Options for `cache.transaction`. */
 export interface TransactionOptions {
   /** The maximum number of times to rerun the callback after a conflict. @defaultValue 0 */

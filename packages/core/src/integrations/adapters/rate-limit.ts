@@ -5,6 +5,7 @@ import { checkFunction } from '../../input/checks.js'
 import { valid } from '../../input/invalid.js'
 import { internalsOf } from '../../interop/internals.js'
 import { TTLCache } from '../../local/ttl-cache.js'
+import { withFailover } from '../failover.js'
 import { digestOf } from './digest.js'
 import { isOutage, type Report, reportTo } from './failures.js'
 import { lifetime, originalsFor } from './namespace.js'
@@ -239,7 +240,7 @@ interface Count {
 }
 
 function addTo(counts: Cache<number>, key: string, by: number, windowMs: number): Promise<Count> {
-  return counts.increment(key, by, { ttl: lifetime(Math.max(windowMs, 1)).ttl, entry: true })
+  return withFailover(counts).increment(key, by, { ttl: lifetime(Math.max(windowMs, 1)).ttl, entry: true })
 }
 
 /** The longest key, in UTF-16 code units, that always fits within the cache's 64 KiB key limit. */

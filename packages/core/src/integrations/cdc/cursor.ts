@@ -15,6 +15,7 @@ import { systemClock } from '../../async/clock.js'
 import { hashString } from '../../collections/key-index.js'
 import { isRecord, isText } from '../../input/predicates.js'
 import { internalsOf, type RenewableRead, type SharedInternals } from '../../interop/internals.js'
+import { withFailover } from '../failover.js'
 import type { Dialect } from './source.js'
 
 /** A position in the database's change log. Entries affected by changes up to `snapshot` have been invalidated. */
@@ -217,7 +218,7 @@ export class SharedCursorStore implements CursorStore {
 
   claimPoll(scope: string, period: number): Promise<boolean> {
     // Each period has its own key, so that a long claim from an earlier stall doesn't delay the next takeover.
-    return this.#cursors.add(keyOf('claim', `${scope} ${period}`), this.#id, period / 1000)
+    return withFailover(this.#cursors).add(keyOf('claim', `${scope} ${period}`), this.#id, period / 1000)
   }
 
   async announce(scope: string, tables: readonly string[]): Promise<void> {
@@ -257,7 +258,9 @@ export class SharedCursorStore implements CursorStore {
    */
   async #countStep(scope: string): Promise<number | undefined> {
     const key = keyOf('steps', scope)
-    const counter = await this.#cursors.increment(key, 1, { ttl: CURSOR_TTL, entry: true }).catch(ignoreFull)
+    const counter = await withFailover(this.#cursors)
+      .increment(key, 1, { ttl: CURSOR_TTL, entry: true })
+      .catch(ignoreFull)
     // Increments don't renew the TTL, and a counter that expires during a step looks like a rollback. If this renewal
     // fails, the next increment tries again.
     if (counter && counter.ttl < CURSOR_TTL / 2) await this.#cursors.touch(key, CURSOR_TTL).catch(() => undefined)

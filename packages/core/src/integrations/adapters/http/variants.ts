@@ -12,6 +12,7 @@
 import { Buffer } from 'node:buffer'
 import { createHash, randomUUID } from 'node:crypto'
 import type { Cache } from '../../../api/cache.js'
+import { withFailover } from '../../failover.js'
 import { lifetime } from '../namespace.js'
 
 /**
@@ -113,7 +114,7 @@ async function saltFor(
   tags: readonly string[] | undefined,
 ): Promise<string> {
   const salt = randomUUID()
-  if (await cache.add(key, { variesBy, salt }, { ...lifetime(ms), tags })) return salt
+  if (await withFailover(cache).add(key, { variesBy, salt }, { ...lifetime(ms), tags })) return salt
   const { value, ttl = 0 } = (await cache.getEntry<object>(key)) ?? {}
   const same = isIndex(value) && String(value.variesBy) === String(variesBy) ? value : undefined
   if (same?.salt !== undefined) {

@@ -1,6 +1,7 @@
 /** Implements the Web Cache API (`CacheStorage` and `Cache`) on top of an mtaio cache. */
 import type { Buffer } from 'node:buffer'
 import type { Cache } from '../../../api/cache.js'
+import { withFailover } from '../../failover.js'
 import { lifetime, listOf, namespaceFor } from '../namespace.js'
 import { DeletionLog } from './deletion-log.js'
 import { GuardedCache } from './guarded-cache.js'
@@ -327,7 +328,7 @@ export class WebCacheStorage {
   }
 
   #register(name: string): Promise<boolean | undefined> {
-    return this.#names.attempt((names) => names.add(`=${name}`, true, lifetime(undefined)))
+    return this.#names.attempt((names) => withFailover(names).add(`=${name}`, true, lifetime(undefined)))
   }
 }
 

@@ -10,6 +10,7 @@
  */
 import { CacheConnectionError, CacheQuorumError, CacheTransactionError } from '@mtaio/exceptions'
 import type { Cache } from '../../../api/cache.js'
+import { withFailover } from '../../failover.js'
 import { expiryAt, type History, hashOfTag, merge, NO_HISTORY, now } from './history.js'
 
 type Row = [tagHash: number, expiredAt: number, staleAt: number, staleUntil: number]
@@ -131,8 +132,10 @@ export class RevalidationLog {
     const head = { createdAt: unsharded?.createdAt ?? now() }
     const empty = { forgotten: unsharded?.forgotten ?? (isFirst ? NO_HISTORY : expiryAt(head.createdAt)), rows: [] }
     const taken = byShard((unsharded?.rows ?? []).map((row) => [row[0], historyOfRow(row)]))
-    await Promise.all(SHARD_KEYS.map((key) => cache.add(key, appended(empty, taken.get(key) ?? []), FOREVER)))
-    const isAdded = await cache.add(HEAD, head, FOREVER)
+    await Promise.all(
+      SHARD_KEYS.map((key) => withFailover(cache).add(key, appended(empty, taken.get(key) ?? []), FOREVER)),
+    )
+    const isAdded = await withFailover(cache).add(HEAD, head, FOREVER)
     // Delete the unsharded log now that it's migrated. Otherwise, if the shards were lost later, it would be migrated
     // again and mistaken for the complete history.
     if (unsharded) await cache.delete(UNSHARDED_LOG)
@@ -141,7 +144,7 @@ export class RevalidationLog {
 
   async #replaceLost(key: string, revalidations: readonly Revalidation[] = []): Promise<Shard> {
     const shard = appended(shardAfterLoss(), revalidations)
-    if (await this.#cache.add(key, shard, FOREVER)) return shard
+    if (await withFailover(this.#cache).add(key, shard, FOREVER)) return shard
     return (await this.#cache.get<Shard>(key)) ?? shardAfterLoss()
   }
 
@@ -181,12 +184,12 @@ export class RevalidationLog {
 }
 
 /**
- * Returns whether a transaction failed even though the cache is reachable, because of conflicts, a missed quorum, or a
- * full server.
+ * Returns whether a transaction failed even though the cache is reachable, because of conflicts, a missed quorum, a
+ * replica that's catching up, or a full server.
  */
 function isRefusal(error: unknown): boolean {
   if (error instanceof CacheQuorumError || error instanceof CacheTransactionError) return true
-  return error instanceof CacheConnectionError && error.code === 'OOM'
+  return error instanceof CacheConnectionError && (error.code === 'OOM' || error.code === 'CATCHING_UP')
 }
 
 function shardKeyOf(tagHash: number): string {
