@@ -19,6 +19,10 @@ import type { Command } from '../../../packages/distributed/src/redis/transport/
 const increment = (cache: SimulatedCache): Promise<number> =>
   (cache as unknown as Cache<number>).increment('{key}count')
 
+const incrementAnywhere = (cache: SimulatedCache): Promise<number> => increment(cache.with({ consistency: 'one' }))
+
+const UNCONFIRMED = { code: 'UNCONFIRMED', message: expect.stringContaining("consistency: 'one'") }
+
 const isIncrement = (command: Command): boolean => command[1] === INCREMENT.sha1
 
 const COUNTER_WRITES = /^EVALSHA.*\{key\}count/
@@ -33,11 +37,66 @@ it('an increment sends one command to each replica, and both have the sum when i
     expect(await openOnly(second).get('{key}count')).toBe(2)
   }))
 
-it('a counter continues through an outage of its first replica, even with a strict quorum', () =>
+it.each([{ servers: 2 }, { servers: 3, replicationFactor: 1 }, MAJORITY])(
+  'an increment rejects while its first replica is down, and changes nothing (%o)',
+  (layout) =>
+    onStandalone(layout, async ({ testbed, cache, first, open }) => {
+      await increment(cache)
+      first.goDown()
+      await expect(increment(cache)).rejects.toMatchObject({ ...UNCONFIRMED, node: first.id })
+      expect(await testbed.durationOf(increment(cache).catch(() => undefined))).toBeLessThan(200)
+      first.comeBack()
+      await testbed.sleep(3000)
+      expect([await increment(open()), await increment(cache)]).toEqual([2, 3])
+    }),
+)
+
+it('an increment waits out a brief outage of its first replica', () =>
+  onStandalone({ servers: 2 }, async ({ testbed, cache, first }) => {
+    await increment(cache)
+    first.goDown()
+    testbed.time.schedule(() => first.comeBack(), 300)
+    expect(await increment(cache)).toBe(2)
+  }))
+
+it('a counter continues while its second replica is down, even for a new client', () =>
+  onStandalone({ servers: 2 }, async ({ cache, second, open }) => {
+    await increment(cache)
+    second.goDown()
+    expect([await increment(cache), await increment(open())]).toEqual([2, 3])
+  }))
+
+it('an increment rejects if its first replica has restarted, until the other one can be asked', () =>
+  onStandalone({ servers: 2 }, async ({ testbed, cache, first, second }) => {
+    await increment(cache)
+    second.goDown()
+    first.restartEmpty()
+    await expect(increment(cache)).rejects.toMatchObject(UNCONFIRMED)
+    second.comeBack()
+    await testbed.sleep(3000)
+    expect(await increment(cache)).toBe(2)
+  }))
+
+it("an increment rejects if its first replica has missed a write, and the other one can't be asked", () =>
+  onStandalone({ servers: 2 }, async ({ testbed, cache, first, second, open }) => {
+    const other = open()
+    await increment(other)
+    testbed.network.cut('main', first.id, 'both')
+    await (cache as unknown as Cache<number>).set('{key}count', 100)
+    await testbed.sleep(2000)
+    await other.get('key')
+    testbed.network.cut('other', second.id, 'both')
+    await expect(increment(other)).rejects.toMatchObject(UNCONFIRMED)
+    testbed.network.heal()
+    await testbed.sleep(3000)
+    expect(await increment(other)).toBe(101)
+  }))
+
+it("with consistency: 'one', a counter continues through an outage of its first replica, even with a strict quorum", () =>
   onStandalone({ servers: 2, quorum: 'strict' }, async ({ testbed, cache, first, open }) => {
     await increment(cache)
     first.goDown()
-    expect(await increment(cache)).toBe(2)
+    expect(await incrementAnywhere(cache)).toBe(2)
     first.comeBack()
     await testbed.sleep(3000)
     expect(await increment(open())).toBe(3)
@@ -70,7 +129,7 @@ it.each(['readable', 'unreadable'])(
       const other = open()
       await increment(other)
       first.goDown()
-      await increment(cache)
+      await incrementAnywhere(cache)
       client.process.die()
       first.comeBack()
       await testbed.sleep(2000)
@@ -106,12 +165,12 @@ it('an increment first tests a connection that has been idle for over 30 seconds
     expect([await increment(cache), pings.length]).toEqual([3, 1])
   }))
 
-it('an increment moves to the second replica if the idle connection to the first one is dead', () =>
+it("with consistency: 'one', an increment moves on if the idle connection to the first replica is dead", () =>
   onStandalone({ servers: 2 }, async ({ testbed, cache, first }) => {
     await increment(cache)
     await testbed.sleep(31_000)
     testbed.network.cut('main', first.id, 'both')
-    expect(await increment(cache)).toBe(2)
+    expect(await incrementAnywhere(cache)).toBe(2)
   }))
 
 it('a commit conflicts with a change that its first replica lost in a restart', () =>
@@ -125,6 +184,28 @@ it('a commit conflicts with a change that its first replica lost in a restart', 
     first.restartFromSnapshot()
     await expect(txn.commit()).rejects.toMatchObject({ code: 'CONFLICT' })
     expect(await open().get('key')).toBe('new')
+  }))
+
+it('a commit conflicts if the entry that it read was replaced, and the replacement is gone', () =>
+  onStandalone({ servers: 2 }, async ({ testbed, cache, open }) => {
+    const txn = cache.transaction()
+    await txn.set('key', `${await txn.get('key')}, changed`)
+    await open().set('key', 'new')
+    for (const node of testbed.nodes) node.execute(['DEL', 'mtaio:key'])
+    await expect(txn.commit()).rejects.toMatchObject({ code: 'CONFLICT' })
+  }))
+
+it('a commit and a take succeed if only their first replica has evicted the entry', () =>
+  onStandalone({ servers: 2 }, async ({ cache, first }) => {
+    const txn = cache.transaction()
+    await txn.set('key', `${await txn.get('key')}, changed`)
+    first.execute(['DEL', 'mtaio:key'])
+    await txn.commit()
+    first.mishapOf = (command) => {
+      if (isAtomicPlan(command, 'mtaio:key')) first.execute(['DEL', 'mtaio:key'])
+      return undefined
+    }
+    expect(await cache.take('key')).toBe('old, changed')
   }))
 
 it('a commit is sent again if its response is lost', () =>

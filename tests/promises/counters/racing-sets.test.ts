@@ -20,18 +20,23 @@ async function setBusyCounter({ testbed, cache, other }: Scenario): Promise<void
   }
 }
 
-it.each([false, true])('a set resets a busy counter (just after a clear: %s)', (isCleared) =>
-  inScenario(ONE_SERVER, async (scenario) => {
-    const { cache, other } = scenario
-    for (let round = 0; round < 5; round++) {
-      await other.delete('visits')
-      // A `clear` dates its client's next versions ahead.
-      if (isCleared) await other.namespace('unrelated').clear()
-      await other.increment('visits', 1e6)
-      await setBusyCounter(scenario)
-      expect(await cache.get('visits')).toBeLessThan(1e6)
-    }
-  }),
+const DEPLOYMENTS = [ONE_SERVER, TWO_REPLICAS]
+const RESETS = DEPLOYMENTS.flatMap((each) => [false, true].map((isCleared) => ({ ...each, isCleared })))
+
+it.each(RESETS)(
+  'a set resets a busy counter on $name (just after a clear: $isCleared)',
+  ({ isCleared, ...deployment }) =>
+    inScenario(deployment, async (scenario) => {
+      const { cache, other } = scenario
+      for (let round = 0; round < 5; round++) {
+        await other.delete('visits')
+        // A `clear` dates its client's next versions ahead.
+        if (isCleared) await other.namespace('unrelated').clear()
+        await other.increment('visits', 1e6)
+        await setBusyCounter(scenario)
+        expect(await cache.get('visits')).toBeLessThan(1e6)
+      }
+    }),
 )
 
 it('increments that add up to zero during a refresh keep the counter', () =>
@@ -47,8 +52,8 @@ it('increments that add up to zero during a refresh keep the counter', () =>
     expect(await other.get('visits')).toBe(7)
   }))
 
-it('a delete rejects if commits that add tags overtake each of its attempts', () =>
-  inScenario(ONE_SERVER, async ({ testbed, client, cache, other }) => {
+it.each(DEPLOYMENTS)('a delete on $name rejects if commits that add tags overtake each of its attempts', (deployment) =>
+  inScenario(deployment, async ({ testbed, client, cache, other }) => {
     await other.set('key', 'revoked')
     interceptSends(client, ({ command, send }) => {
       if (command[0] === 'EVALSHA') testbed.time.schedule(send, 1500)
@@ -61,7 +66,8 @@ it('a delete rejects if commits that add tags overtake each of its attempts', ()
       await testbed.sleep(100)
     }
     expect(await deleting).toMatchObject({ code: 'CONFLICT' })
-  }))
+  }),
+)
 
 it("after a set has raced with increments, its client's late write doesn't restore a deleted session", () =>
   inScenario(ONE_SERVER, async (scenario) => {

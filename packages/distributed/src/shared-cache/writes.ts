@@ -160,7 +160,7 @@ export class Writes<T> {
       draft.set(encoded, options)
       return true
     }
-    const update = { needsValue: false, tags: options.tags, encoded, apply }
+    const update = { needsValue: false, isExclusive: true, tags: options.tags, encoded, apply }
     const isStored = await this.#update(key, update, call, validation)
     if (isStored) this.#stored(key, value)
     return isStored
@@ -223,7 +223,7 @@ export class Writes<T> {
     }
     this.entries.checkKey(key)
     this.#invalidateInFlightLoads(key)
-    const value = await this.#update(key, { needsValue: true, cleanUp: 'commit', apply }, call)
+    const value = await this.#update(key, { needsValue: true, isExclusive: true, cleanUp: 'commit', apply }, call)
     this.reporter.countRead(key, value)
     if (value !== undefined) this.reporter.deleted(key)
     return value

@@ -11,7 +11,7 @@ it.each(['set', 'add'] as const)(
     onStandalone({ servers: 3 }, async ({ testbed, cache, first, second, third, open }) => {
       first.goDown()
       second.goDown()
-      await cache[method]('{key}added', 'value')
+      await (method === 'add' ? cache.with({ consistency: 'one' }) : cache)[method]('{key}added', 'value')
       expect(await open().get('{key}added')).toBe('value')
       expect(Number(third.execute(['PTTL', 'mtaio:{key}added'])) / 1000).toBeCloseTo(290, 0)
       testbed.network.heal()

@@ -15,17 +15,17 @@ import { compareVersions, type Derivation, successorOf, type Version, versionAt 
 import { ServerSideFence } from '../../per-server/fence.js'
 import type { Write } from '../../per-server/format.js'
 import type { OperationContext } from '../../per-server/operation-context.js'
-import { majorityOf } from '../../per-server/quorums.js'
 import type { RedisLookup } from '../../per-server/redis-lookup.js'
 import type { Replica } from '../../per-server/replica.js'
 import { placementKey } from '../../replicas/placement.js'
 import { readAllReplicas } from '../../replicas/reads/quorum-read.js'
 import type { ReplicaSet } from '../../replicas/replica-set.js'
-import { applyOnCoordinator, type Conflicts, runExclusively } from '../../replicas/writes/conditional-write.js'
+import { canLockMajority, runExclusively } from '../../replicas/writes/commit-lock.js'
+import { applyOnCoordinator, type Conflicts } from '../../replicas/writes/conditional-write.js'
 import { partOf, type RedisContext } from '../context.js'
 import { readEntry } from '../reads.js'
-import { flagsAfter, MAX_RENEWALS_PASSED, replace } from './derived-writes.js'
-import { buildRecordWrite, replicateFromCoordinator } from './new-record.js'
+import { flagsAfter, isStillLive, MAX_RENEWALS_PASSED, replace } from './derived-writes.js'
+import { buildRecordWrite, replicateToMajority } from './new-record.js'
 
 /** One of a commit's writes or version checks, with the name of its entry. */
 type NamedWrite = Write & { readonly name: string }
@@ -36,6 +36,8 @@ interface Transaction {
   readonly touched: ReadonlySet<string> | undefined
   /** For each key that was read, the version that it must still have for the commit to succeed. */
   readonly expected: ReadonlyMap<string, Version>
+  /** The keys whose entries the coordinator may lack, because another replica has confirmed them (`isStillLive`). */
+  readonly confirmed: ReadonlySet<string>
 }
 
 /** The limit bounds how long a commit blocks the server's other clients. */
@@ -61,17 +63,22 @@ export async function commit(
   const doomed = await deleteDoomed(context, space, reads, writes, call, touched)
   if (doomed.length > 0) return doomed
   const expected = new Map([...reads].map(([name, { version }]) => [name, version]))
+  const confirmed = new Set<string>()
   const isUnchanged = async (name: string): Promise<boolean> => {
     const found = reads.get(name)!
     // Nothing has been applied yet, so treat a failed read as a conflict instead of an unknown outcome.
     const later = await readAllReplicas(replicas, space, name, call).catch(() => undefined)
     if (later === undefined) return false
+    if (!confirmed.has(name) && isStillLive(replicas, later, expected.get(name)!)) {
+      confirmed.add(name)
+      return true
+    }
     const hasMoved = compareVersions(later.version, expected.get(name)!) > 0
     expected.set(name, later.version)
     return hasMoved && later.showsSameValueAs(found)
   }
   for (let passed = 0; ; passed++) {
-    const moved = await tryCommit(context, space, { reads, writes, touched, expected }, call)
+    const moved = await tryCommit(context, space, { reads, writes, touched, expected, confirmed }, call)
     if (moved === undefined || moved.length === 0 || passed === MAX_RENEWALS_PASSED) return moved
     const unchanged = await Promise.all(moved.map(isUnchanged))
     if (unchanged.includes(false)) return moved.filter((_, i) => !unchanged[i])
@@ -103,7 +110,7 @@ async function deleteDoomed(
 async function tryCommit(
   context: RedisContext,
   space: KeySpace,
-  { reads, writes, touched, expected: versions }: Transaction,
+  { reads, writes, touched, expected: versions, confirmed }: Transaction,
   call: OperationContext,
 ): Promise<readonly string[] | undefined> {
   const { replicas, lastSeenTags } = context
@@ -116,8 +123,24 @@ async function tryCommit(
     if (!found.isLive) return { ...check, markers: NO_MARKERS }
     const markers = replicas.format.markersForWrite(space, key, found.entry!.tags)
     const fence = new ServerSideFence(found, space, name, replicas.known, call.deadline)
-    return { ...check, markers, fence, flags: flagsAfter(replicas, found) }
+    return { ...check, markers, fence, flags: confirmed.has(name) ? 0 : flagsAfter(found) }
   }
+  const checks = [...reads].map((read) => checkOf(read, false))
+  const hashTag = placementKey(place)
+  const names = [...new Set([...reads.keys(), ...writes.keys()])]
+  const lock = {
+    place,
+    key: space.keyOf(place),
+    lock: space.commitOf(hashTag),
+    rivals:
+      call.quorums.replicationFactor > 2
+        ? names.filter((name) => name !== hashTag).map((name) => space.commitOf(name))
+        : [],
+    // A locked replica may never have received a record.
+    checks: checks.map((check) => ({ ...check, flags: 0 })),
+  }
+  // Without the lock, the first replica decides alone.
+  const deciding = { ...call, isExclusive: !canLockMajority(replicas, lock, call) }
   const run = async (
     coordinators: readonly Replica[],
     skippedReplicas: number,
@@ -136,26 +159,20 @@ async function tryCommit(
         return { ...buildRecordWrite(replicas, space, space.keyOf(name), entry, own, { expected }), name }
       })
       const operations = [...checks, ...stores]
-      const conflicts = await applyOnCoordinator(replicas, { place, writes: operations, coordinators }, call)
+      const conflicts = await applyOnCoordinator(replicas, { place, writes: operations, coordinators }, deciding)
       if (conflicts === undefined) {
         for (const [name, entry] of writes) {
           lastSeenTags.note(space.keyOf(name), entry?.tags ?? [])
           context.sweeper.noteReplaced(space, reads.get(name)?.entry, entry)
         }
-        await spread(replicas, space, stores, call)
+        await replicateToMajority(replicas, space, stores, call)
         return { changed: undefined }
       }
       const changed = changedIn(replicas, operations, conflicts)
       if (changed.length > 0 || attempt === MAX_VERSION_ATTEMPTS) return { changed }
     }
   }
-  const checks = [...reads].map((read) => checkOf(read, false))
-  const outcome = await runExclusively(
-    replicas,
-    { place, key: space.keyOf(place), lock: space.commitOf(placementKey(place)), checks },
-    call,
-    run,
-  )
+  const outcome = await runExclusively(replicas, lock, call, run)
   return outcome !== undefined && 'changed' in outcome ? outcome.changed : changedIn(replicas, checks, outcome)
 }
 
@@ -209,27 +226,6 @@ function changedIn(replicas: ReplicaSet, operations: readonly NamedWrite[], conf
     return action === Opcode.check || (expected !== undefined && outcome.kind === 'newer')
   })
   return [...new Set(changed.map(({ name }) => name))]
-}
-
-async function spread(
-  replicas: ReplicaSet,
-  space: KeySpace,
-  stores: readonly NamedWrite[],
-  call: OperationContext,
-): Promise<void> {
-  const { quorums } = call
-  // A majority must store the writes, so that later commits are sure to see them.
-  const most = {
-    ...call,
-    quorums: { ...quorums, write: Math.max(quorums.write, majorityOf(quorums.replicationFactor)) },
-  }
-  try {
-    await Promise.all(stores.map((store) => replicateFromCoordinator(replicas, space, store.name, store, most)))
-  } catch (cause) {
-    const text =
-      'the transaction was applied, but too few replicas could be reached to copy it: read the keys before you repeat it'
-    throw new CacheTransactionError(text, { code: 'UNKNOWN_OUTCOME', cause })
-  }
 }
 
 /**

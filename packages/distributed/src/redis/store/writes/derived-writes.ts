@@ -23,10 +23,10 @@ import type { OperationContext } from '../../per-server/operation-context.js'
 import type { RedisLookup } from '../../per-server/redis-lookup.js'
 import { readAllReplicas } from '../../replicas/reads/quorum-read.js'
 import type { ReplicaSet } from '../../replicas/replica-set.js'
-import { applyOnCoordinator } from '../../replicas/writes/conditional-write.js'
+import { confirmMiss, needsOneWinner } from '../../replicas/writes/one-winner.js'
 import { replicate, type WriteResult } from '../../replicas/writes/quorum-write.js'
-import { buildRecordWrite, replicateFromCoordinator } from './new-record.js'
-import { TakeReceipt } from './take-receipt.js'
+import { buildRecordWrite } from './new-record.js'
+import { writeIfUnchanged } from './write-if-unchanged.js'
 
 /**
  * How many times a conditional write is retried when its only conflict is a TTL renewal. Without a limit, a constantly
@@ -36,10 +36,18 @@ export const MAX_RENEWALS_PASSED = 5
 
 /**
  * Returns the script flags for a write or check that depends on a read. If the live entry that it found has gone, it may
- * have been replaced or deleted first, so that's a conflict. A standalone replica may just never have received it.
+ * have been replaced or deleted first, so that's a conflict.
  */
-export function flagsAfter(replicas: ReplicaSet, found: RedisLookup): number {
-  return found.isLive && replicas.all.length === 1 ? Flag.NEEDS_RECORD : 0
+export function flagsAfter(found: RedisLookup): number {
+  return found.isLive ? Flag.NEEDS_RECORD : 0
+}
+
+/**
+ * Whether a read of all replicas shows that the entry with this version hasn't gone after all. A standalone replica may
+ * just never have received it, so the write can be repeated without `flagsAfter`.
+ */
+export function isStillLive(replicas: ReplicaSet, later: RedisLookup, version: Version): boolean {
+  return replicas.all.length > 1 && later.isLive && compareVersions(later.version, version) === 0
 }
 
 export async function replace(
@@ -69,29 +77,26 @@ export async function replace(
   const isSum = isDerived && entry.codec === NUMBER_CODEC && !entry.seal && entry.expiresAt > replicas.time.now()
   const isUntaggedSum = isSum && entry.tags.length === 0
   let version = isDerived && !isUntaggedSum ? after : replicas.time.nextVersion()
-  if (isUntaggedSum && replicas.all.length === 1) version = incrementedVersionOf(after, version)
-  const flags = (isSum && version === after ? Flag.ONCE : 0) | flagsAfter(replicas, found)
+  if (isUntaggedSum && (call.isExclusive || replicas.all.length === 1)) version = incrementedVersionOf(after, version)
+  let flags = (isSum && version === after ? Flag.ONCE : 0) | flagsAfter(found)
   const fence = isDerived ? new ServerSideFence(found, space, name, replicas.known, call.deadline) : undefined
-  const isReplicated = replicas.deps.quorums.replicationFactor > 1
-  const isTake = entry === undefined && found.isLive
-  const receipt = isTake && isReplicated ? new TakeReceipt(replicas, space, name, found.version, version) : undefined
+  const isCounter = (entry ?? found.entry)?.codec === NUMBER_CODEC
+  if (needsOneWinner(replicas, call)) confirmMiss(replicas, name, found)
   for (let expected = found.version, passed = 0; ; passed++) {
     const write = buildRecordWrite(replicas, space, key, entry ?? DELETION, version, { expected, fence, flags })
-    const request = { place: name, writes: [write], storeOn: receipt?.storeOn }
-    const [conflict] = (await applyOnCoordinator(replicas, request, call)) ?? []
-    if (conflict === undefined) {
-      await replicateFromCoordinator(replicas, space, name, write, call, receipt?.sendCopy)
-      return !receipt?.hasRivalWon
-    }
+    const conflict = await writeIfUnchanged(replicas, space, { ...write, name, isCounter }, call)
+    if (conflict === undefined) return true
     if ('version' in conflict) replicas.time.observe(conflict.version)
+    if (conflict.kind !== 'newer' && conflict.kind !== 'missing') return false
     // Only deletions are retried after a concurrent TTL renewal. A replacement entry would bring back the old TTL.
     const isRenewed = conflict.kind === 'newer' && isWithinRenewals(conflict.version, found.version)
     const mayPass = entry === undefined && passed < MAX_RENEWALS_PASSED && isRenewed
-    if (conflict.kind !== 'newer') return false
-    // The replica that rejected the write may have a newer record than the one that was read. `readAllReplicas`
-    // propagates it to the others.
-    const later = mayPass || isReplicated ? await readAllReplicas(replicas, space, name, call) : undefined
-    if (mayPass && later?.isRenewalOf(found)) expected = later.version
+    if (!mayPass && replicas.all.length === 1) return false
+    // The replica that rejected the write may have another record than the one that was read. `readAllReplicas` brings
+    // the replicas in line.
+    const later = await readAllReplicas(replicas, space, name, call)
+    if (mayPass && later.isRenewalOf(found)) expected = later.version
+    else if (conflict.kind === 'missing' && isStillLive(replicas, later, expected)) flags &= ~Flag.NEEDS_RECORD
     else return false
   }
 }
@@ -157,7 +162,7 @@ function rewrite(
     return buildRecordWrite(replicas, space, key, entry, version, {
       expected,
       fence,
-      flags: flagsAfter(replicas, found),
+      flags: flagsAfter(found),
     })
   }
   return replicate(replicas, { kind: 'change', space, name, version, make }, call)

@@ -1,5 +1,6 @@
 /** Encodes entries as records and sends them to the replicas. */
 
+import { CacheTransactionError } from '@mtaio/exceptions'
 import type { StoredEntry } from '../../../store/cache-store.js'
 import { DELETION, VERSION_AT } from '../../format/envelope.js'
 import type { KeySpace } from '../../format/keys.js'
@@ -8,8 +9,9 @@ import { Flag, NO_MARKERS, Opcode } from '../../format/script-arguments.js'
 import { copyVersion, type Version } from '../../format/version.js'
 import type { Write } from '../../per-server/format.js'
 import type { OperationContext } from '../../per-server/operation-context.js'
+import { majorityOf } from '../../per-server/quorums.js'
 import type { ReplicaSet } from '../../replicas/replica-set.js'
-import { replicate, type WriteRequest, type WriteResult } from '../../replicas/writes/quorum-write.js'
+import { replicate, type WriteResult } from '../../replicas/writes/quorum-write.js'
 
 /**
  * The write flags for `set`: `AS_COPY` for ordinary cached values, and `AS_ORIGINAL` for data that can't be reloaded,
@@ -58,12 +60,42 @@ export async function replicateFromCoordinator(
   name: string,
   write: Write,
   call: OperationContext,
-  send?: WriteRequest['send'],
-): Promise<void> {
-  if (replicas.all.length === 1) return
+): Promise<WriteResult | undefined> {
+  if (replicas.all.length === 1) return undefined
   const version = copyVersion(write.envelope, VERSION_AT)
   const copy = { ...write, expected: undefined, fence: undefined, flags: Flag.REPLACES_ANYWAY, isCopy: true }
-  await replicate(replicas, { kind: 'copy', space, name, version, make: () => copy, send }, call)
+  return replicate(replicas, { kind: 'copy', space, name, version, make: () => copy }, call)
+}
+
+/**
+ * Like `replicateFromCoordinator`, for the writes of a commit or a call that holds the commit lock. A majority must
+ * store them, so that the lock's next holder is sure to see them.
+ *
+ * @throws CacheTransactionError with the code `'UNKNOWN_OUTCOME'` if too few replicas do
+ */
+export async function replicateToMajority(
+  replicas: ReplicaSet,
+  space: KeySpace,
+  writes: readonly (Write & { readonly name: string })[],
+  call: OperationContext,
+): Promise<void> {
+  const { quorums } = call
+  const majority = majorityOf(quorums.replicationFactor)
+  const most = { ...call, quorums: { ...quorums, write: Math.max(quorums.write, majority) } }
+  // A sloppy quorum settles for one replica. That's only enough if every commit runs on the first.
+  const fewest = majority < quorums.replicationFactor ? majority : 1
+  let cause: unknown
+  try {
+    const results = await Promise.all(
+      writes.map((each) => replicateFromCoordinator(replicas, space, each.name, each, most)),
+    )
+    if (results.every((result) => result === undefined || result.copies >= fewest)) return
+  } catch (error) {
+    cause = error
+  }
+  const text =
+    'the change was applied, but too few replicas could be reached to copy it: read the keys before you repeat it'
+  throw new CacheTransactionError(text, { code: 'UNKNOWN_OUTCOME', cause })
 }
 
 /**
