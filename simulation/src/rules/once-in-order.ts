@@ -21,6 +21,21 @@ export function repeatedIncrements(calls: readonly Call[]): Violation[] {
 }
 
 /**
+ * Reports sums that lack an increment which had already succeeded, in a history whose counter is only incremented. Plain
+ * reads may be stale during a failure, so only increments and the final reads count.
+ */
+export function lostIncrements(calls: readonly Call[]): Violation[] {
+  return calls.flatMap((increment) => {
+    const { key, amount, error, end } = increment
+    if (amount === undefined || error !== undefined || end === Number.POSITIVE_INFINITY) return []
+    const later = calls.filter((call) => call.key === key && call.start > end && (call.isAtomic || call.isFinal))
+    const without = later.find((call) => hasResultOrEffect(call) && timesIn(call.value ?? '0', amount) === 0)
+    if (without === undefined) return []
+    return [broken('lost-update', `${describeCall(without)} lacks ${describeCall(increment)}`)]
+  })
+}
+
+/**
  * Reports atomic calls that replaced a value written by a later call from the same client. Only plain reads may see a
  * later call's write.
  */
