@@ -112,7 +112,7 @@ type Step = () => unknown
  *
  * @throws The first failed step's error, after all steps have settled.
  */
-async function takeAllSteps(steps: readonly Step[]): Promise<void> {
+export async function takeAllSteps(steps: readonly Step[]): Promise<void> {
   const outcomes = await Promise.allSettled(steps.map(async (step) => step()))
   const failure = outcomes.find((outcome) => outcome.status === 'rejected')
   if (failure !== undefined) throw failure.reason

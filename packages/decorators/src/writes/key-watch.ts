@@ -5,7 +5,14 @@
  * the watch also makes a load's checks: a fence for this client's invalidations, and the store's for those of others.
  */
 import type { Cache, SetOptions, Transaction } from '@mtaio/core'
-import { type CacheInternals, type Fence, type InvalidationCheck, internalsOf, tagsOf } from '@mtaio/core/engine'
+import {
+  type CacheInternals,
+  type Fence,
+  type InvalidationCheck,
+  internalsOf,
+  StagedTransaction,
+  tagsOf,
+} from '@mtaio/core/engine'
 import { CacheConnectionError, CacheTransactionError } from '@mtaio/exceptions'
 
 export class KeyWatch {
@@ -59,6 +66,8 @@ export class KeyWatch {
       if (error instanceof CacheTransactionError) return false
       throw error
     }
+    // Updating a cached row is the usual case, and there the commit has already checked for every invalidation.
+    if (StagedTransaction.watches(this.#transaction, key, tags ?? [])) return true
     // Ask after the commit, or an invalidation could arrive between the two. A later one removes the entry itself.
     return !(await this.#wasInvalidatedInStore?.(tags).catch(() => true))
   }

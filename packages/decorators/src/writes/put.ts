@@ -6,7 +6,7 @@
  */
 import type { SetOptions } from '@mtaio/core'
 import { CacheConfigError } from '@mtaio/exceptions'
-import { deletionsOf, isInTransaction, removeChanged } from '../invalidation/changes.js'
+import { deletionsOf, isInTransaction, removeChanged, takeAllSteps } from '../invalidation/changes.js'
 import { type Address, fingerprintOf } from '../keys/address.js'
 import { isObject } from '../keys/snapshot.js'
 import { nameOf, throwWithoutArguments } from '../messages.js'
@@ -131,10 +131,14 @@ async function storeOrRemove(
       throwWithoutArguments(error, key)
     }
   }
-  const stored = store()
-  await Promise.allSettled([stored])
-  const outdated = keys.filter((key) => key !== settledKey)
-  await removeChanged(cache, { keys }, [() => stored, ...deletionsOf(cache, outdated)])
+  const replace = async (): Promise<void> => {
+    const stored = store()
+    await Promise.allSettled([stored])
+    const outdated = keys.filter((key) => key !== settledKey)
+    await takeAllSteps([() => stored, ...deletionsOf(cache, outdated)])
+  }
+  // The results under exact keys are deleted in the meantime, which saves a round trip.
+  await removeChanged(cache, { keys }, [replace])
 }
 
 /** Stores a result that can't be reloaded. If that fails, the previous one stays. */

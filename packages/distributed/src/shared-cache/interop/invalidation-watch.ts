@@ -20,7 +20,8 @@ export async function watchInvalidations<T>(
   const { client, store } = entries
   const unusedKey = watchedKeyOf(key)
   const read = (tags: readonly string[] | undefined): Promise<Lookup> => {
-    const options = { withValue: false, purpose: 'load', tags } as const
+    // There's no value to transfer, and unlike a header's read, this one can share a command with other reads.
+    const options = { withValue: true, purpose: 'load', tags } as const
     return client.limit(entries.read(unusedKey, options, client.call(settings)), settings.signal)
   }
   const earlier = await read(expectedTags)

@@ -59,7 +59,7 @@ export function storeBackend<T>(scope: TransactionScope<T>): TransactionBackend<
       scopes.noteRead?.(state.loads, key)
       const call = client.call(settings)
       const token = await client.limit(entries.read(key, { withValue: true, purpose: 'change' }, call), settings.signal)
-      return { value: await reads.valueIn(key, token, false, call), token }
+      return { value: await reads.valueIn(key, token, false, call), token, tags: token.entry?.tags }
     },
     prepare(key, given, options) {
       client.checkEntryNames(options)
