@@ -2,6 +2,7 @@
 
 import type { Cache } from '@mtaio/core'
 import { describe, expect, it, vi } from 'vitest'
+import { allowUnconfirmed } from '#kit/clients/unconfirmed.js'
 import { loseReplies, recordCommands, rejectCommands } from '#kit/simulated/commands.js'
 import { inScenario, ONE_SERVER, REDIS_CLUSTER, TWO_REPLICAS } from '#kit/simulated/scenario.js'
 import type { SimulatedNode, Testbed } from '#kit/simulated/virtual-time.js'
@@ -172,7 +173,7 @@ it.each<[string, (cache: Cache) => Promise<unknown>]>([
   ['get', (cache) => cache.get('key')],
   ['has', (cache) => cache.has('key')],
   ['set', (cache) => cache.set('key', 'new')],
-  ['deleteByPrefix', (cache) => cache.deleteByPrefix('k')],
+  ['deleteByPrefix', (cache) => cache.deleteByPrefix('k').catch(allowUnconfirmed)],
   ['a cluster-wide load', (cache) => cache.getOrSet('key', () => 'new', { singleFlight: 'cluster' })],
 ])("%s doesn't wait for its timeout if one of two replicas hangs", (_, call) =>
   inScenario(TWO_REPLICAS, async ({ testbed, cache, replicasOf }) => {

@@ -57,7 +57,7 @@ const key = fc.constantFrom(...Object.keys(GROUPS))
 const version = fc
   .tuple(
     fc.constantFrom(0, 1, 2, 1500),
-    fc.constantFrom(0, 0, 0, 0, 1, 1, 0x7ffe, 0x7fff, 0xffff),
+    fc.constantFrom(0, 0, 0, 0, 1, 1, 0x7ffe, 0x7fff, 0x8000, 0xffff),
     fc.constantFrom(7, 2 ** 31),
     // The last four bits are the version's kind: a write, a load, a refresh, an expiry, or an increment.
     fc.constantFrom(0, 0, 1, 3, 0x13, 4, 0x0f, 0xffff),

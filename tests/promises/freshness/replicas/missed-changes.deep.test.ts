@@ -1,9 +1,11 @@
 /** On standalone servers, a write stays in effect no matter which client exits or how long an outage lasts. */
 import { describe, expect, it } from 'vitest'
 import { openCache } from '#kit/clients/open-cache.js'
+import { allowUnconfirmed } from '#kit/clients/unconfirmed.js'
 import { FaultProxy } from '#kit/faults/fault-proxy.js'
 import { breakSnapshots, fillMemory } from '#kit/faults/server-trouble.js'
 import {
+  closeAfterTest,
   IN_MEMORY,
   type RedisServer,
   requireRedis,
@@ -11,7 +13,7 @@ import {
   temporaryFolder,
 } from '#kit/servers/redis-server.js'
 import { command, until } from '#kit/servers/redis-topologies.js'
-import type { DistributedCache, DistributedCacheOptions } from '../../../../packages/distributed/src/index.js'
+import { DistributedCache, type DistributedCacheOptions } from '../../../../packages/distributed/src/index.js'
 import { noteKeysOf } from '../../../../packages/distributed/src/redis/format/note.js'
 import { MAX_MISSED_WRITES } from '../../../../packages/distributed/src/redis/per-server/health/retry-queue.js'
 import { textOf } from '../../../../packages/distributed/src/redis/transport/protocol/reply.js'
@@ -92,7 +94,7 @@ const CHANGES: Record<string, (cache: Cache) => Promise<unknown>> = {
   delete: (cache) => cache.deleteMany(KEYS),
   'set with a TTL of a minute': (cache) => cache.setMany(all(KEYS, 'new'), '1m'),
   deleteByTag: (cache) => cache.deleteByTag('t'),
-  deleteByPrefix: (cache) => cache.deleteByPrefix('key '),
+  deleteByPrefix: (cache) => cache.deleteByPrefix('key ').catch(allowUnconfirmed),
   clear: (cache) => cache.clear(),
 }
 
@@ -126,6 +128,22 @@ describe.runIf(requireRedis())('after a server misses writes from a client that 
         expect([await countsOf(later), await countsOf(later, OTHERS)]).toEqual([{ undefined: 300 }, others])
       },
     )
+  })
+
+  it('a retried deleteByPrefix keeps the batch of sessions that another client stored after it', async () => {
+    const { servers, lines, visit, open, cutOff, settle } = await deploy(2)
+    const direct = servers.map(({ port }, i) => ({ id: `127.0.0.1:${lines[i]!.port}`, host: '127.0.0.1', port }))
+    const writer = new DistributedCache<unknown>({ nodes: direct, operationTimeout: 20 })
+    closeAfterTest(() => writer.close())
+    writer.on('error', () => undefined)
+    await fill(writer)
+    const heal = cutOff(0)
+    const deleter = open()
+    await expect(deleter.deleteByPrefix('key ')).rejects.toMatchObject({ code: 'UNCONFIRMED' })
+    await writer.setMany(all(KEYS.slice(100), 'new'), '1d')
+    heal()
+    await settle(deleter)
+    expect(await visit(countsOf)).toEqual({ undefined: 100, new: 200 })
   })
 
   it('clients read the new values immediately, and the server is repaired even for unread keys', async () => {

@@ -1,5 +1,6 @@
 /** Another client repairs a server whose missed writes were lost with their writer. */
 import { describe, expect, it } from 'vitest'
+import { allowUnconfirmed } from '#kit/clients/unconfirmed.js'
 import { ALL_BYSTANDERS, countBystanders, storeBystanders } from '#kit/simulated/bystanders.js'
 import { delayCommands, interceptCommands, recordCommands, rejectCommands } from '#kit/simulated/commands.js'
 import { recordEvents } from '#kit/simulated/events.js'
@@ -42,7 +43,7 @@ describe.each<[string, Layout]>([
     ['a set with a short TTL', (cache) => cache.set('key', 'new', '1m')],
     ['deleteByTag', (cache) => cache.deleteByTag('tag')],
     ['expireByTag', (cache) => cache.expireByTag('tag')],
-    ['deleteByPrefix', (cache) => cache.deleteByPrefix('ke')],
+    ['deleteByPrefix', (cache) => cache.deleteByPrefix('ke').catch(allowUnconfirmed)],
   ])('removes a value that nobody reads from the server that missed %s, even ten minutes later', (_, change) =>
     onStandalone(layout, async (setup) => {
       const { testbed, first, open, openOnly, keepBusy } = setup

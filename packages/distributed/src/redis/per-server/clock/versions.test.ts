@@ -1,6 +1,13 @@
 /** A client's versions only ever increase, and follow the time that most servers agree on. */
 import { expect, it } from 'vitest'
-import { compareVersions, MAX_COUNTER, makeVersion, timeOf } from '../../format/version.js'
+import {
+  compareVersions,
+  FUTURE_DATED,
+  hasActualTimestamp,
+  MAX_COUNTER,
+  makeVersion,
+  timeOf,
+} from '../../format/version.js'
 import { ClusterClock } from './cluster-clock.js'
 import { versionOfFailure } from './version-of-failure.js'
 
@@ -26,7 +33,15 @@ it('a version follows the newest one seen, even if older ones are seen afterward
 it('a version moves to the next millisecond when its counter is exhausted', () => {
   const clock = stoppedClock()
   clock.observe(makeVersion(NOW, MAX_COUNTER, 0))
-  expect(clock.nextVersion()).toEqual(makeVersion(NOW + 1, 1, WRITER))
+  expect(clock.nextVersion()).toEqual(makeVersion(NOW + 1, FUTURE_DATED, WRITER))
+})
+
+it("only versions that take over a future timestamp lack an actual one, even in another client's clock", () => {
+  const [clock, other] = [stoppedClock(), stoppedClock()]
+  const before = [clock.nextVersion(), clock.nextVersion()]
+  other.observe(clock.versionAhead(1000))
+  const versions = [...before, clock.nextVersion(), other.nextVersion()]
+  expect(versions.map(hasActualTimestamp)).toEqual([true, true, false, false])
 })
 
 it('a corrupt version with the largest possible timestamp is ignored', () => {

@@ -73,7 +73,7 @@ export async function removeEntry(
   } catch (error) {
     if (isFullOnlyServer(replicas, error) && (await isGone(context, space, name, call))) {
       queueTombstone(replicas, replicas.all[0]!, space.keyOf(name))
-    } else queueDeletion(replicas, space, name, error)
+    } else queueDeletion(replicas, space, name, error, call)
     throw error
   }
 }
@@ -140,13 +140,18 @@ let noTimeError: CacheTimeoutError | undefined
  * Queues the deletion of a key's previous value after a failed write, and rejects with a timeout. Used when the
  * deadline has already passed, since sending the deletion now would add to the overload that caused the delay.
  */
-export function deferRemoval(replicas: ReplicaSet, space: KeySpace, name: string): Promise<never> {
+export function deferRemoval(
+  replicas: ReplicaSet,
+  space: KeySpace,
+  name: string,
+  call: OperationContext,
+): Promise<never> {
   if (noTimeError === undefined) {
     noTimeError = new CacheTimeoutError('the deletion timed out before it could be sent, and was queued for retry')
     // The error is never freed, and its stack frames would keep the first caller's cache in memory, even after `close`.
     noTimeError.stack = String(noTimeError)
   }
-  queueDeletion(replicas, space, name, noTimeError)
+  queueDeletion(replicas, space, name, noTimeError, call)
   return Promise.reject(noTimeError)
 }
 

@@ -8,7 +8,6 @@ import { isPartTag, keyOfPart } from '@mtaio/core/engine'
 import type { CacheError } from '@mtaio/exceptions'
 import type { StoreCall } from '../../../store/cache-store.js'
 import type { KeySpace } from '../../format/keys.js'
-import { MAX_LEAD } from '../../per-server/clock/cluster-clock.js'
 import { versionOfFailure } from '../../per-server/clock/version-of-failure.js'
 import type { MissedWrite } from '../../per-server/health/retry-queue.js'
 import type { OperationContext } from '../../per-server/operation-context.js'
@@ -18,7 +17,7 @@ import type { ReplicaSet } from '../../replicas/replica-set.js'
 import { invalidateMarker, type MarkerTarget } from '../../replicas/writes/invalidate-marker.js'
 import { callOf, nextStepOf, partOf, type RedisContext } from '../context.js'
 import { ScanLease } from '../running-scans.js'
-import { RetryCutoff } from './retry-cutoff.js'
+import { type CallStart, leadLeftSince, RetryCutoff } from './retry-cutoff.js'
 import { isDeliverableLater } from './retry-deletions.js'
 
 /** The maximum number of tags invalidated per batch. Each batch gets the call's full timeout. */
@@ -32,6 +31,7 @@ export async function invalidateTags(
   call: StoreCall,
 ): Promise<void> {
   const { replicas, sweeper } = context
+  const start = { at: replicas.time.clock.now() }
   const refusals: unknown[] = []
   for (let from = 0; from < tags.length; from += TAGS_PER_STEP) {
     const step = from === 0 ? callOf(replicas, call) : nextStepOf(replicas, { ...call, signal: undefined })
@@ -51,7 +51,7 @@ export async function invalidateTags(
       await writeMarkers()
     } catch (error) {
       if (isDeliverableLater(error)) {
-        queueTags(context, space, tags.slice(from), isExpiry)
+        queueTags(context, space, tags.slice(from), isExpiry, start)
         throw error
       }
       // Save the error for the end, so that the remaining batches of tags are still invalidated.
@@ -83,6 +83,7 @@ function earlyTagsOn(replica: Replica, space: KeySpace, tags: readonly string[])
 export async function clear(context: RedisContext, space: KeySpace, storeCall: StoreCall): Promise<void> {
   const { replicas, sweeper } = context
   const call = callOf(replicas, storeCall)
+  const start = { at: replicas.time.clock.now() }
   const progress: ClearProgress = {}
   let mayLeaveImmortals = true
   try {
@@ -90,7 +91,7 @@ export async function clear(context: RedisContext, space: KeySpace, storeCall: S
     if (ready !== undefined) await ready
     mayLeaveImmortals = await clearNow(replicas, space, progress, call)
   } catch (error) {
-    if (isDeliverableLater(error)) queueClear(context, space, progress)
+    if (isDeliverableLater(error)) queueClear(context, space, progress, start)
     throw error
   }
   sweeper.requestAfterClear(space, mayLeaveImmortals)
@@ -121,7 +122,13 @@ async function clearNow(
 }
 
 /** Adds failed tag invalidations to every server's retry queue. */
-function queueTags(context: RedisContext, space: KeySpace, tags: readonly string[], isExpiry: boolean): void {
+function queueTags(
+  context: RedisContext,
+  space: KeySpace,
+  tags: readonly string[],
+  isExpiry: boolean,
+  start: CallStart,
+): void {
   const { replicas, inheritsTags } = context
   if (inheritsTags) {
     const own = tags.filter((tag) => !isPartTag(tag))
@@ -129,7 +136,7 @@ function queueTags(context: RedisContext, space: KeySpace, tags: readonly string
     queuePartTags(context, space, tags.filter(isPartTag), isExpiry, replicas.all)
     return
   }
-  const failed = new RetryCutoff(replicas)
+  const failed = new RetryCutoff(replicas, start)
   for (const tag of tags) {
     const target = tagTarget(replicas, space, tag, isExpiry)
     for (const replica of replicas.all) {
@@ -232,12 +239,17 @@ async function sendTag(
 }
 
 /**
- * Queues a failed `clear` for retry. Its cutoff is `MAX_LEAD` ms after the failure, so that it keeps sessions and
- * counters that other clients store later. Unlike a tag invalidation, it uses that cutoff even with `inheritTags`. With
+ * Queues a failed `clear` for retry. Its cutoff is `MAX_LEAD` ms after the call began, so that it keeps sessions
+ * and counters that other clients store later. Unlike a tag invalidation, it uses that cutoff even with `inheritTags`. With
  * hash slots, there's no cutoff: the retry clears the whole namespace in each remaining slot.
  */
-function queueClear({ replicas, sweeper }: RedisContext, space: KeySpace, progress: ClearProgress): void {
-  const version = versionOfFailure(replicas.time, MAX_LEAD)
+function queueClear(
+  { replicas, sweeper }: RedisContext,
+  space: KeySpace,
+  progress: ClearProgress,
+  start: CallStart,
+): void {
+  const version = versionOfFailure(replicas.time, leadLeftSince(replicas, start))
   const concerns = (key: string): boolean => space.contains(key) && !progress.hasReached?.(key)
   for (const replica of replicas.all) {
     const send = async (): Promise<CacheError | undefined> => {

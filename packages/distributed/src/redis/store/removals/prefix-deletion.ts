@@ -1,13 +1,17 @@
 /**
  * Implements `deleteByPrefix`. It first logs the prefix on every server, which stops matching in-flight loads from
  * caching their results, and then scans for the entries and deletes them.
+ *
+ * A scan leaves no tombstone for an entry that it doesn't see, and any standalone server may hold an entry's only copy.
+ * So if the call misses a server, it finishes on the others, queues a retry, and rejects.
  */
 
-import { type CacheError, CacheQuorumError } from '@mtaio/exceptions'
+import { CacheConnectionError, type CacheError, CacheQuorumError } from '@mtaio/exceptions'
 import type { Invalidation, InvalidationProgress, StoreCall } from '../../../store/cache-store.js'
 import { FORMAT, hasVersion, isTombstone, OWNER_AT } from '../../format/envelope.js'
 import { type KeySpace, mayBeInternalKey } from '../../format/keys.js'
 import { decodeMarker } from '../../format/marker.js'
+import { MAX_DISAGREEMENT } from '../../per-server/clock/cluster-clock.js'
 import { requestHeader } from '../../per-server/commands/fetch.js'
 import type { OperationContext } from '../../per-server/operation-context.js'
 import type { RedisLookup } from '../../per-server/redis-lookup.js'
@@ -21,8 +25,8 @@ import { callOf, nextStepOf, type RedisContext } from '../context.js'
 import { fenceLoadsOn } from '../load-fences.js'
 import { ScanLease } from '../running-scans.js'
 import { removeEntry } from './deletion.js'
-import { RetryCutoff } from './retry-cutoff.js'
-import { isDeliverableLater } from './retry-deletions.js'
+import { type CallStart, RetryCutoff } from './retry-cutoff.js'
+import { isDeliverableLater, repeatOnOtherOwners } from './retry-deletions.js'
 
 export async function deleteByPrefix(
   context: RedisContext,
@@ -34,9 +38,10 @@ export async function deleteByPrefix(
   const { replicas } = context
   // An unreachable server may hold the only copy of an entry, so it must be scanned when it recovers.
   const away = new Set<Replica>()
-  const beganAt = replicas.time.clock.now()
+  const { time } = replicas
+  const start = { at: time.clock.now(), version: time.isKnown ? time.nextVersion() : undefined }
   const onMissed = (replica: Replica): void => {
-    if (!away.has(replica)) queueOn(replicas, replica, space, prefix, beganAt)
+    if (!away.has(replica)) queueOn(replicas, replica, space, prefix, start)
     away.add(replica)
   }
   const remove = async (name: string, step: OperationContext): Promise<void> => {
@@ -74,6 +79,18 @@ export async function deleteByPrefix(
   const storedOn = replicas.all.filter((replica) => !away.has(replica))
   const partialWrite = { lacking: [...away], storedOn, needed: storedOn.length, time: replicas.time.now() }
   await replicas.notePublisher.leave(partialWrite, nextStepOf(replicas, call))
+  // Until then, the retry couldn't tell other clients' writes from those before this call.
+  await replicas.timers.pause(Math.max(0, start.at + 2 * MAX_DISAGREEMENT - time.clock.now()))
+  const { isStrict, write } = callOf(replicas, call).quorums
+  const hasSeenEveryEntry = isStrict && away.size < write
+  // The CLI reports the servers that it has missed itself.
+  if (!hasSeenEveryEntry && !replicas.deps.isVisitor) throw unscannedError([...away])
+}
+
+function unscannedError(servers: readonly Replica[]): CacheError {
+  const { id: node, failure: cause } = servers[0]!
+  const text = `deleteByPrefix could not scan ${servers.map(({ id }) => id).join(', ')}, which may hold the only copy of an entry; it has deleted the other servers' entries, and will finish when it reconnects, so keep this process running, repeat the call later, or use deleteByTag`
+  return new CacheConnectionError(text, { code: 'UNCONFIRMED', node, cause })
 }
 
 /** @throws CacheError if the server can't be reached in time */
@@ -166,16 +183,20 @@ async function fenceLoads(
 
 /**
  * Queues a `deleteByPrefix` for a server that missed it, to run when the server recovers. Entries written after
- * `beganAt` are kept.
+ * the call began are kept.
  */
-function queueOn(replicas: ReplicaSet, replica: Replica, space: KeySpace, prefix: string, beganAt: number): void {
-  const cutoff = new RetryCutoff(replicas, beganAt)
+function queueOn(replicas: ReplicaSet, replica: Replica, space: KeySpace, prefix: string, began: CallStart): void {
+  const cutoff = new RetryCutoff(replicas, began, began.at)
   const start = space.keyOf(prefix)
   const callNow = (): OperationContext => ({ ...replicas.backgroundCall(), maxWaitWhileDown: 0 })
   const remove = async (key: string): Promise<void> => {
-    if (belongsToAnotherCache(space, key, await readHeaderDirectly(replica, key, callNow()))) return
+    const header = await readHeaderDirectly(replica, key, callNow())
+    if (belongsToAnotherCache(space, key, header)) return
     const error = await cutoff.deleteOn(replica, key)
     if (error !== undefined) throw error
+    const name = space.nameOf(key)
+    if (name !== undefined && header !== null && !isTombstone(header))
+      await repeatOnOtherOwners(replicas, replica, space, name, cutoff)
   }
   const send = async (): Promise<CacheError | undefined> => {
     try {
@@ -191,7 +212,7 @@ function queueOn(replicas: ReplicaSet, replica: Replica, space: KeySpace, prefix
   }
   replica.retryQueue.add({
     id: `${space.prefixLog}:${prefix}`,
-    beganAt,
+    beganAt: began.at,
     space,
     concerns: (key) => key.startsWith(start),
     send,

@@ -5,12 +5,13 @@
  *
  * The time of the failure isn't always a sufficient cutoff, because after a `clear` or another failed change, clients
  * timestamp their writes up to `MAX_LEAD` ms in the future. The retry normally starts with the time of the failure. If
- * the server reports a newer record, the retry is resent with a cutoff up to `MAX_LEAD` ms later. The cutoff stays below
- * that record if it was provably written after the failure.
+ * the server reports a newer record, the retry is resent with a later cutoff. The cutoff stays below that record if it
+ * was provably written after the call began.
  */
 import type { CacheError } from '@mtaio/exceptions'
 import {
   compareVersions,
+  counterOf,
   hasActualTimestamp,
   MAX_COUNTER,
   makeVersion,
@@ -31,10 +32,19 @@ import type { ReplicaSet } from '../../replicas/replica-set.js'
  */
 const MAX_ATTEMPTS = 5
 
+/** The start of a removal's call. Its retry must cover every write that had completed by then. */
+export interface CallStart {
+  /** In ms on the machine's monotonic clock. */
+  readonly at: number
+  /** A version between the client's earlier and later writes, if it may have written during the call. */
+  readonly version?: Version | undefined
+}
+
 export class RetryCutoff {
-  /** Returns a version that's newer than anything any client wrote before the failure. */
+  /** Returns a version that's newer than anything any client wrote before the call. */
   readonly limit: () => Version
-  /** When the change failed, in ms on the machine's monotonic clock. */
+  readonly #start: CallStart
+  /** The cutoff time, in ms on the machine's monotonic clock. */
   readonly #failedAt: number
   /**
    * The version of this client's newest `set` that failed with an unknown outcome. That write may still reach a server
@@ -43,17 +53,21 @@ export class RetryCutoff {
   readonly #inFlight: Version | undefined
 
   /**
-   * @param failedAt - the cutoff time. For a long operation such as `deleteByPrefix`, pass its start time, so that the
-   *   retry keeps entries written while it ran.
+   * @param start - The margins for future timestamps and other clients' clocks count from here, so they have usually
+   *   passed by the time that a call times out.
+   * @param failedAt - the cutoff time. The default spares later writes from clients whose clocks are behind. For a long
+   *   operation such as `deleteByPrefix`, pass its start time, so that the retry keeps entries written while it ran.
    */
   constructor(
     private readonly replicas: ReplicaSet,
-    failedAt = replicas.time.clock.now(),
+    start: CallStart = { at: replicas.time.clock.now() },
+    failedAt = Math.max(start.at, replicas.time.clock.now() - MAX_DISAGREEMENT),
   ) {
+    this.#start = start
     this.#failedAt = failedAt
     this.#inFlight = replicas.newestFailedWrite
     // Add 1 ms to also exceed versions that are exactly `MAX_LEAD` ms ahead and have a higher tie-breaking counter.
-    this.limit = versionOfFailure(replicas.time, MAX_LEAD + 1)
+    this.limit = versionOfFailure(replicas.time, leadLeftSince(replicas, start) + 1)
   }
 
   async sendTo(replica: Replica, make: (version: Version) => Write): Promise<WriteOutcome | Failure> {
@@ -69,7 +83,7 @@ export class RetryCutoff {
       const outcome = await replica.apply(make(version))
       if ('error' in outcome || attempt === MAX_ATTEMPTS) return outcome
       if (outcome.kind !== 'newer') return outcome
-      const next = this.#versionAgainst(outcome.version, failedAt)
+      const next = this.#versionAgainst(outcome.version, failedAt, attempt)
       if (compareVersions(next, version) <= 0) return outcome
       version = next
     }
@@ -87,13 +101,33 @@ export class RetryCutoff {
    * @param newer - the version of the key's record or, for a tag, of its newest record. Even if that record was written
    *   after the failure, the tag's other records may still need invalidating.
    */
-  #versionAgainst(newer: Version, failedAt: number): Version {
+  #versionAgainst(newer: Version, failedAt: number, attempt: number): Version {
     const limit = this.limit()
     const { writer } = this.replicas.time
-    // Another client's estimate of the time may be ahead of ours, which makes an earlier write look later.
-    const margin = writerOf(newer) === writer ? 0 : MAX_DISAGREEMENT
-    const isLater = timeOf(newer) > failedAt + margin && hasActualTimestamp(newer)
-    if (!isLater || compareVersions(newer, limit) > 0) return limit
-    return makeVersion(timeOf(newer) - 1, MAX_COUNTER, writer)
+    if (compareVersions(newer, limit) > 0) return limit
+    if (this.#isLater(newer, failedAt)) return makeVersion(timeOf(newer) - 1, MAX_COUNTER, writer)
+    // A higher version than necessary could outrank a later write that only another replica has. But a small step
+    // doesn't get past a counter that keeps being incremented.
+    const next = makeVersion(timeOf(newer), counterOf(newer) + 1, 0)
+    return attempt === 1 && counterOf(newer) < MAX_COUNTER ? next : limit
   }
+
+  /** Whether a version was provably created after the call began, and isn't from before the cutoff time. */
+  #isLater(version: Version, failedAt: number): boolean {
+    const { time } = this.replicas
+    const start = this.#start
+    if (start.version !== undefined && writerOf(version) === time.writer)
+      return compareVersions(version, start.version) > 0
+    // Another client's estimate of the time may be ahead of ours, which makes an earlier write look later.
+    const certainFrom = Math.max(failedAt, Math.floor(time.timeAt(start.at)) + MAX_DISAGREEMENT)
+    return hasActualTimestamp(version) && timeOf(version) > certainFrom
+  }
+}
+
+/**
+ * Returns how far in the future a version from before a call can still be, in ms. After a long call, it's slightly
+ * negative, which spares later writes from clients whose clocks are behind.
+ */
+export function leadLeftSince({ time }: ReplicaSet, start: CallStart): number {
+  return Math.max(-MAX_DISAGREEMENT, start.at + MAX_LEAD - time.clock.now())
 }

@@ -7,6 +7,7 @@ import { CacheConnectionError, type CacheError, CacheQuorumError } from '@mtaio/
 import type { KeySpace } from '../../format/keys.js'
 import { sendInBackground } from '../../per-server/commands/send-in-background.js'
 import { MAX_MISSED_WRITES } from '../../per-server/health/retry-queue.js'
+import type { OperationContext } from '../../per-server/operation-context.js'
 import type { RedisLookup } from '../../per-server/redis-lookup.js'
 import type { Replica } from '../../per-server/replica.js'
 import type { ReplicaSet } from '../../replicas/replica-set.js'
@@ -23,10 +24,20 @@ export function isDeliverableLater(error: unknown): boolean {
 }
 
 /** Queues a deletion that has failed, if it can be delivered later. */
-export function queueDeletion(replicas: ReplicaSet, space: KeySpace, name: string, error: unknown): void {
+export function queueDeletion(
+  replicas: ReplicaSet,
+  space: KeySpace,
+  name: string,
+  error: unknown,
+  call: OperationContext,
+): void {
   if (!isDeliverableLater(error)) return
   const key = space.keyOf(name)
-  const cutoff = new RetryCutoff(replicas)
+  const { time, deps } = replicas
+  const waited = Math.max(0, deps.clock.now() - (call.startedAt ?? Number.POSITIVE_INFINITY))
+  // The call may have waited for this client's earlier writes to the key, but later ones are still waiting for it.
+  const version = time.isKnown ? time.nextVersion() : undefined
+  const cutoff = new RetryCutoff(replicas, { at: time.clock.now() - waited, version })
   for (const replica of replicas.routing.routeOf(name).owners) {
     replica.retryQueue.add({ id: key, lane: 'failed', send: () => cutoff.deleteOn(replica, key) })
   }
@@ -51,22 +62,36 @@ export function queueForUnreachableOwners(
   if (unreachable.length === 0) return
   const key = space.keyOf(name)
   const cutoff = new RetryCutoff(replicas)
-  const repeatOn = async (owner: Replica): Promise<void> => {
-    if (!owner.isUp || (await cutoff.deleteOn(owner, key)) !== undefined) queueTombstone(replicas, owner, key, cutoff)
-  }
   for (const replica of unreachable) {
     const send = async (): Promise<CacheError | undefined> => {
       const [hadRecord, error] = await Promise.all([mayHaveRecord(replica, key), cutoff.deleteOn(replica, key)])
       // Repeat the deletion on the other replicas only if this one had a record. Otherwise, a replica that's out of
       // memory would gain a tombstone for every new key that it rejected.
       if (error !== undefined || !hadRecord) return error
-      // Delete the key on the other replicas too, because another client's read repair may be copying the stale value
-      // there.
-      await Promise.all(owners.filter((owner) => owner !== replica).map(repeatOn))
+      await repeatOnOtherOwners(replicas, replica, space, name, cutoff)
       return undefined
     }
     replica.retryQueue.add({ id: key, lane: 'failed', send })
   }
+}
+
+/**
+ * Repeats a deletion that `replica` has received late on the key's other replicas, because another client's read repair
+ * may have copied the stale value there.
+ */
+export async function repeatOnOtherOwners(
+  replicas: ReplicaSet,
+  replica: Replica,
+  space: KeySpace,
+  name: string,
+  cutoff: RetryCutoff,
+): Promise<void> {
+  const key = space.keyOf(name)
+  const repeatOn = async (owner: Replica): Promise<void> => {
+    if (!owner.isUp || (await cutoff.deleteOn(owner, key)) !== undefined) queueTombstone(replicas, owner, key, cutoff)
+  }
+  const { owners } = replicas.routing.routeOf(name)
+  await Promise.all(owners.filter((owner) => owner !== replica).map(repeatOn))
 }
 
 async function mayHaveRecord(replica: Replica, key: string): Promise<boolean> {
