@@ -5,7 +5,9 @@
 
 /** Returns the name in `[object Name]`, which is the same in every realm. Subclasses report their base class's name. */
 export function typeTagOf(value: unknown): string {
-  return Object.prototype.toString.call(value).slice('[object '.length, -1)
+  const text = Object.prototype.toString.call(value)
+  // A memoized hit checks each object among its arguments, so don't allocate a string for the usual answer.
+  return text === '[object Object]' ? 'Object' : text.slice('[object '.length, -1)
 }
 
 export function isError(value: unknown): value is Error {

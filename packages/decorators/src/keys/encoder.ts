@@ -28,6 +28,7 @@ import { isSignal } from './call.js'
 import { lacksSource } from './function-source.js'
 import { libraryValueOf } from './library-values.js'
 import { hasNoMethods, hiddenKeysOf, isPlainObject, mayHideState, objectTagOf, symbolsOf } from './plain-objects.js'
+import { quote } from './quote.js'
 import { bypassesCache, HiddenStateError, refused, refusedSignal, tooLarge, WAY_OUT } from './refusals.js'
 
 /** Tells the classes of arguments apart. `ClassMarks` implements it. */
@@ -46,10 +47,6 @@ const MAX_WORK = 2 ** 26
 const MAX_VALUES = 500_000
 /** Up to this many items, an insertion sort is several times faster than `Array.prototype.sort`. */
 const FEW_ITEMS = 16
-
-/** Matches the characters that `JSON.stringify` may escape. */
-// biome-ignore lint/suspicious/noControlCharactersInRegex: JSON escapes them
-const ESCAPED = /["\\\x00-\x1f\ud800-\udfff]/
 
 export class Encoder {
   signature = ''
@@ -162,9 +159,8 @@ export class Encoder {
     const isBare = isBareArray(array)
     if (!isBare) {
       const names = Object.keys(array)
-      // `Object.keys` lists indices first, so the count and the last key reveal any holes or extra properties.
-      const isDense = names.length === array.length && (names.at(-1) ?? '-1') === String(array.length - 1)
-      if (!isDense || symbolsOf(array).length > 0) return `Array(${array.length})${this.#properties(array, names, at)}`
+      const isList = areIndices(names, array.length) && symbolsOf(array).length === 0
+      if (!isList) return `Array(${array.length})${this.#properties(array, names, at)}`
     }
     let text = ''
     for (let index = 0; index < array.length; index++) text += (index === 0 ? '' : ',') + this.#value(array[index])
@@ -275,14 +271,12 @@ export function isBareArray(array: readonly unknown[]): boolean {
   if (Object.hasOwn(array, MAX_VALUES)) throw tooLarge()
   if (!Array.isArray(Object.getPrototypeOf(array)) || Reflect.ownKeys(array).length !== array.length + 1) return false
   // Counting the keys misses an array that has one hole and one extra property.
-  for (let index = 0; index < array.length; index++) {
-    if (!Object.prototype.propertyIsEnumerable.call(array, index)) return false
-  }
-  return true
+  return areIndices(Object.keys(array), array.length)
 }
 
-function quote(text: string): string {
-  return ESCAPED.test(text) ? JSON.stringify(text) : `"${text}"`
+/** `Object.keys` lists an array's indices first, so the count and the last name reveal any holes or extra properties. */
+function areIndices(names: readonly string[], length: number): boolean {
+  return names.length === length && (length === 0 || names[length - 1] === `${length - 1}`)
 }
 
 /**
