@@ -2,12 +2,12 @@
 import { instantiatePolicy, type Policy } from '@mtaio/policies'
 import type { CacheEvents } from '../api/events.js'
 import { CallbackQueue } from '../async/callback-queue.js'
-import { type Clock, SuspendAwareClock, systemClock } from '../async/clock.js'
 import type { Emitter } from '../async/events.js'
 import { HandleCollector } from '../async/handle.js'
 import type { HitListener, SharedByNamespaces } from '../loading/load-target.js'
 import { type CheckedLoading, checkLoading } from '../loading/options/options.js'
 import { type CheckedOptions, type Limits, withLimits } from '../options/options.js'
+import { type LocalClock, localClockOf } from './local-clock.js'
 import type { Serializer } from './serializer.js'
 import { Store } from './store.js'
 import { Sweeper } from './sweeper.js'
@@ -28,7 +28,7 @@ interface Listening<T> {
 
 export class CacheState<T> implements SharedByNamespaces {
   readonly store: Store<T>
-  readonly clock: Required<Clock>
+  readonly clock: LocalClock
   readonly sweeper: Sweeper
   readonly callbacks: CallbackQueue
   readonly handles = new HandleCollector()
@@ -48,7 +48,7 @@ export class CacheState<T> implements SharedByNamespaces {
   ) {
     this.hooks = defaultHooks
     const { maxSize, maxWeight, clock, cleanupInterval, onEvicted, evictionReasons } = options
-    this.clock = clock === systemClock ? new SuspendAwareClock() : clock
+    this.clock = localClockOf(clock)
     this.loading = checkLoading(options.loading)
     this.store = new Store<T>(maxSize, maxWeight, () => this.#makePolicy(), evictionReasons.includes('cleared'))
     this.sweeper = new Sweeper(this.store, this.clock, cleanupInterval, () => this.settle())

@@ -1,5 +1,5 @@
 /** Entries expire on time when the thread is blocked, the machine is suspended, or the date changes. */
-import { afterEach, describe, expect, it, vi } from 'vitest'
+import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { systemClock, TTLCache, withLock } from '../index.js'
 
 const HOUR = 3_600_000
@@ -74,6 +74,76 @@ it("doesn't revive or extend entries when a date that was ahead is restored", ()
   sync.set('new', 1, '1h')
   vi.restoreAllMocks()
   expect([sync.get('old'), Math.round(sync.ttl('new')! / 60)]).toEqual([undefined, 60])
+})
+
+describe('within one millisecond of the date', () => {
+  /** Loads the module again, so that it takes these functions for the real clocks. */
+  async function withClocks(time: { date: number; monotonic: number }) {
+    const now = vi.fn(() => time.monotonic)
+    vi.stubGlobal('performance', Object.create({ now, timeOrigin: time.date }))
+    const dateNow = vi.spyOn(Date, 'now').mockImplementation(() => time.date)
+    const { toString: sourceOf } = Function.prototype
+    vi.spyOn(Function.prototype, 'toString').mockImplementation(function (this: unknown) {
+      return sourceOf.call(this === dateNow ? realDate : this)
+    })
+    onTestFinished(() => void vi.unstubAllGlobals())
+    vi.resetModules()
+    const { TTLCache: Reloaded } = await import('../index.js')
+    return { sync: new Reloaded().sync, now }
+  }
+
+  it("hits and writes with a long TTL don't read the monotonic clock again", async () => {
+    const { sync, now } = await withClocks({ date: 1e12, monotonic: 0 })
+    sync.set('a', 1, '1h')
+    now.mockClear()
+    sync.set('b', 2, '1h')
+    expect([sync.get('a'), sync.get('b'), now.mock.calls.length]).toEqual([1, 2, 0])
+  })
+
+  it('an entry expires exactly at its deadline, and a short TTL starts exactly at its write', async () => {
+    const time = { date: 1e12, monotonic: 0 }
+    const { sync } = await withClocks(time)
+    sync.set('long', 1, '1h')
+    time.date += HOUR
+    time.monotonic = HOUR - 0.5
+    expect(sync.get('long')).toBe(1)
+    time.monotonic = HOUR
+    sync.set('short', 2, '1ms')
+    expect(sync.get('long')).toBeUndefined()
+    time.monotonic = HOUR + 0.75
+    expect(sync.get('short')).toBe(2)
+  })
+
+  it.each([
+    ['a blocked thread', 2 * HOUR],
+    ['a suspend', 0],
+  ])("a hit before %s doesn't hide it from the next read", async (_, elapsed) => {
+    const time = { date: 1e12, monotonic: 0 }
+    const { sync } = await withClocks(time)
+    sync.set('k', 1, '1h')
+    expect(sync.get('k')).toBe(1)
+    time.date += 2 * HOUR
+    time.monotonic += elapsed
+    expect(sync.get('k')).toBeUndefined()
+  })
+
+  it('a spy on the monotonic clock takes effect immediately, and so does restoring it', async () => {
+    const { sync } = await withClocks({ date: 1e12, monotonic: 0 })
+    sync.set('before', 1, '1h')
+    performance.now = () => 2 * HOUR
+    expect(sync.get('before')).toBeUndefined()
+    Reflect.deleteProperty(performance, 'now')
+    sync.set('after', 1, '1h')
+    expect(sync.ttl('after')).toBe(3600)
+  })
+})
+
+it('expires entries while a spy freezes the date', () => {
+  const { sync } = new TTLCache()
+  vi.spyOn(Date, 'now').mockReturnValue(realDate())
+  sync.set('k', 1, '1h')
+  vi.spyOn(performance, 'now').mockImplementation(() => realTime() + 2 * HOUR)
+  expect(sync.get('k')).toBeUndefined()
 })
 
 it('keeps a lock with its holder when the date steps forward', async () => {

@@ -48,12 +48,18 @@ export function advise(cache: LocalCacheLike, policies: Readonly<Record<string, 
     return advisor
   }
   advisors.set(core, currentAdvisor)
-  // Wrap `read` and `write` on this instance only, so that caches that don't use `advise` have no overhead.
-  const { read, write } = core
-  core.read = (...args) => {
-    const [key, isReadAgain] = args
-    const value = read.apply(core, args)
-    if (value !== undefined || !isReadAgain) currentAdvisor().read(hashString(key, 0))
+  // Wrap the methods on this instance only, so that caches that don't use `advise` have no overhead.
+  const { read, fastHitAt, write } = core
+  core.read = (key) => {
+    const value = read.call(core, key)
+    currentAdvisor().read(hashString(key, 0))
+    return value
+  }
+  core.fastHitAt = (slot) => {
+    const key = core.store.keyOf(slot)
+    const value = fastHitAt.call(core, slot)
+    // The caller follows a miss with a normal read.
+    if (value !== undefined) currentAdvisor().read(hashString(key, 0))
     return value
   }
   core.write = (key, ...rest) => {
