@@ -12,6 +12,7 @@
  * The first two marks mean nothing to another process, so those calls need a plain cache (see
  * `../wrapper/readers.ts`).
  */
+import { ShortcutOwner } from '@mtaio/core/engine'
 import { CacheConfigError } from '@mtaio/exceptions'
 import { fingerprintOf } from '../keys/address.js'
 import { NUMBER_SIGNATURE } from '../keys/argument-key.js'
@@ -39,6 +40,8 @@ export interface Owner {
   /** The fingerprints of the most common calls, whose only argument is a string or a number. */
   readonly ofString: string
   readonly ofNumber: string
+  /** Keeps this owner's shortcuts in an in-memory cache apart from every other's. */
+  readonly shortcuts: ShortcutOwner
   /** The caller's subclass, if other processes identify it by its name, which another class may have too. */
   readonly subclass: { readonly name: string; readonly portableMark: string } | undefined
   /** The other memoized methods of the caller's class that could have this one's keys. */
@@ -114,7 +117,19 @@ export class Owners {
       fingerprintOf(mark + NUMBER_SIGNATURE, hasResultTags),
     ]
     const rivals = rivalsOf(subject, self)
-    return { namespace, prefix: `${namespace}:`, mark, ofString, ofNumber, subclass, rivals, isOutermost, declarations }
+    const shortcuts = new ShortcutOwner()
+    return {
+      namespace,
+      prefix: `${namespace}:`,
+      mark,
+      ofString,
+      ofNumber,
+      shortcuts,
+      subclass,
+      rivals,
+      isOutermost,
+      declarations,
+    }
   }
 }
 

@@ -206,7 +206,7 @@ function getOrLoad(
     }
   }
   const signal = signals.length > 1 ? AbortSignal.any(signals) : signals[0]
-  const fingerprint = fingerprintOf(address.signature, options.resultTags !== undefined)
+  const fingerprint = fingerprintToStore(pinned)
   // Pass the tags up front, so that a call made after they're invalidated doesn't join an older in-flight load.
   const tags = isExact
     ? [...(pinned.tags ?? internalsOf(cache).loading.tags ?? []), tagOfKey(address.key)]
@@ -223,6 +223,14 @@ function getOrLoad(
     const pending = own ? own.result : decorated.original.apply(self, pinned.originalArguments())
     return parsed(schemaOf(decorated, cache), key, pending).catch(fail)
   }, fail)
+}
+
+/** Reuses the owner's string if it's equal. That saves memory, and lets a hit compare two pointers instead of texts. */
+function fingerprintToStore({ decorated, self, address }: PinnedCall): string {
+  const fingerprint = fingerprintOf(address.signature, decorated.options.resultTags !== undefined)
+  const { ofString, ofNumber } = decorated.owners.of(self)
+  if (fingerprint === ofString) return ofString
+  return fingerprint === ofNumber ? ofNumber : fingerprint
 }
 
 function noteWithheld(key: string): void {

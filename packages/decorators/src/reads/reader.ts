@@ -1,9 +1,21 @@
 /** Implements a memoized function's calls and controls, up to the point where a call needs `getOrSet`. */
 import type { Cache, GetOrSetOptions } from '@mtaio/core'
-import { type CacheInternals, type FastHits, internalsOf, isPromise, scopes } from '@mtaio/core/engine'
+import {
+  addShortcut,
+  allowsShortcuts,
+  type CacheInternals,
+  type FastHits,
+  internalsOf,
+  isPromise,
+  scopes,
+  shortcutHit,
+  type Tokens,
+} from '@mtaio/core/engine'
 import { removeChanged } from '../invalidation/changes.js'
 import { type Address, exactKeyOf, fingerprintOf } from '../keys/address.js'
-import { defaultNamespaceOf } from '../names/owners.js'
+import { simpleKey } from '../keys/argument-key.js'
+import { argumentsFrom, tokensOf } from '../keys/tokens.js'
+import { defaultNamespaceOf, type Owner } from '../names/owners.js'
 import { type Decorated, unlessUncacheable } from '../wrapper/decorated.js'
 import { addCallbackReader, addReader, admitReader } from '../wrapper/readers.js'
 import { ownChangesIn } from '../writes/running-writes.js'
@@ -36,27 +48,38 @@ export class Reader {
   }
 
   /**
-   * Handles the most common call, an in-memory hit for one string or number, and passes all others to `#call`. Unlike
-   * `#call`, this method is small enough for V8 to inline.
+   * Serves the most common call, a repeated in-memory hit, through its shortcut. Unlike the methods that build a key,
+   * this one is small enough for V8 to inline.
    */
   call(self: unknown, args: unknown[]): unknown {
     const decorated = this.#decorated
     const isSimple =
       this.#fixed?.kind === 'local' && decorated.options.when === undefined && decorated.conflicts.isEmpty
-    const id = isSimple ? decorated.simpleKeyOf(args) : undefined
-    const owner = id === undefined ? undefined : decorated.owners.of(self)
-    if (!owner?.isOutermost) return this.#call(self, args, this.#loading)
+    const owner = isSimple && decorated.isKeyedByArguments ? decorated.owners.of(self) : undefined
+    const hits = owner?.isOutermost ? this.#fastHitsOf(decorated.source as Cache, this.#fixed!) : undefined
+    if (owner === undefined || hits === undefined) return this.#call(self, args, this.#loading)
+    const visible = decorated.visibleOf(args)
+    const tokens = allowsShortcuts(hits) ? tokensOf(visible) : undefined
+    const hit = tokens === undefined ? undefined : shortcutHit(hits, owner.shortcuts, tokens)
+    if (hit !== undefined) return hit
+    const id = visible.length === 1 ? simpleKey(visible[0]) : undefined
+    if (id === undefined) return this.#call(self, args, this.#loading, tokens)
+    return this.#callWithId(self, args, owner, hits, id, tokens)
+  }
+
+  /** Handles a call whose key is the prefix and one string or number, so that it needs no encoder. */
+  #callWithId(self: unknown, args: unknown[], owner: Owner, hits: FastHits, id: string, tokens?: Tokens): unknown {
+    const decorated = this.#decorated
     const cache = decorated.source as Cache
     const key = owner.prefix + id
     const fingerprint = typeof args[0] === 'string' ? owner.ofString : owner.ofNumber
-    const hit = this.#fastHitsOf(cache, this.#fixed!)?.fastHit(key, fingerprint)
+    const hit = hits.fastHit(key, fingerprint)
     if (hit === undefined) {
-      return readOrRun(
-        new PinnedCall(decorated, cache, self, args, decorated.addressOf(self, args, owner)),
-        this.#loading,
-      )
+      const address = decorated.addressOf(self, args, owner)
+      return readOrRun(new PinnedCall(decorated, cache, self, args, address), this.#loading)
     }
     if (scopes.inheritsTags) followResult(cache, key)
+    if (tokens !== undefined) addShortcut(hits, owner.shortcuts, tokens, { key, fingerprint })
     return hit
   }
 
@@ -92,8 +115,12 @@ export class Reader {
     return this.#decorated.conflicts.has(address) ? exactKeyOf(address) : address.key
   }
 
-  /** Handles any call. It isn't `async`, because the extra promises would cost more than an in-memory hit. */
-  #call(self: unknown, args: unknown[], loading: GetOrSetOptions | undefined): unknown {
+  /**
+   * Handles any call. It isn't `async`, because the extra promises would cost more than an in-memory hit.
+   *
+   * @param tokens - The call's tokens, if a hit should get a shortcut.
+   */
+  #call(self: unknown, args: unknown[], loading: GetOrSetOptions | undefined, tokens?: Tokens): unknown {
     const decorated = this.#decorated
     const { when, resultTags } = decorated.options
     const isUsed = when === undefined || when.apply(self, args)
@@ -103,10 +130,23 @@ export class Reader {
     const address = this.#addressIn(cache, self, args)
     if (address === undefined) return runUncached(decorated, self, args, cache)
     const hits = loading?.force ? undefined : this.#fastHitsOf(cache, this.#fixed ?? internalsOf(cache))
-    const hit = hits?.fastHit(this.#storedKeyOf(address), fingerprintOf(address.signature, resultTags !== undefined))
+    const fingerprint = fingerprintOf(address.signature, resultTags !== undefined)
+    const hit = hits?.fastHit(this.#storedKeyOf(address), fingerprint)
     if (hit === undefined) return readOrRun(new PinnedCall(decorated, cache, self, args, address), loading)
     if (scopes.inheritsTags) followResult(cache, address.key)
+    if (tokens !== undefined && this.#areTokensOf(address, self, tokens)) {
+      addShortcut(hits!, decorated.owners.of(self).shortcuts, tokens, { key: address.key, fingerprint })
+    }
     return hit
+  }
+
+  /**
+   * Whether the tokens alone lead to this address. Both came from the same arguments, but a getter or proxy may have
+   * given each different values, and the shortcut would then serve a wrong result to other callers.
+   */
+  #areTokensOf(address: Address, self: unknown, tokens: Tokens): boolean {
+    const { key, signature } = this.#decorated.addressOf(self, argumentsFrom(tokens))
+    return key === address.key && signature === address.signature
   }
 
   async #callOnceDecided(

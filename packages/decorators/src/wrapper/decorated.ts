@@ -13,7 +13,7 @@ import {
 } from '@mtaio/core/engine'
 import { CacheConfigError, CacheKeyError, CacheValueError } from '@mtaio/exceptions'
 import { type Address, Conflicts } from '../keys/address.js'
-import { type Spelling, simpleKey, spellArguments, spellInstance } from '../keys/argument-key.js'
+import { type Spelling, spellArguments, spellInstance } from '../keys/argument-key.js'
 import { countVisibleArguments, isArrayCallback, withoutSignals } from '../keys/call.js'
 import { isBareArray } from '../keys/encoder.js'
 import { lacksSource } from '../keys/function-source.js'
@@ -45,6 +45,8 @@ export class Decorated {
   readonly hasResultsPerInstance: boolean
   /** Whether the key may depend on the instance, which can change during a call. */
   readonly keyReadsInstance: boolean
+  /** Whether the key depends only on the arguments, because there's no `key` or `keyThis`. */
+  readonly isKeyedByArguments: boolean
   /** The wrapper that replaces the original function. */
   wrapper: AnyFunction | undefined
   /** The prototype or class that declares the member, once it's known. */
@@ -55,8 +57,6 @@ export class Decorated {
   /** The kinds of first argument that its calls have had. They reveal a writer that needs a `key`. */
   readonly argumentKinds: Set<ArgumentKind> = new Set()
   readonly #visible: number
-  /** Whether the key depends only on the arguments (no `key` or `keyThis`), and the function can read at least one. */
-  readonly #isKeyedByArguments: boolean
 
   /**
    * @param source - The cache, or a function of `this` that returns it.
@@ -74,7 +74,7 @@ export class Decorated {
     this.isMethod = placement !== undefined
     this.hasResultsPerInstance = keepsResults && placement?.isStatic === false && keyThis === undefined
     this.#visible = countVisibleArguments(original)
-    this.#isKeyedByArguments = this.#visible > 0 && key === undefined && !keyThis
+    this.isKeyedByArguments = key === undefined && !keyThis
     this.keyReadsInstance =
       Boolean(keyThis) || (key !== undefined && (lacksSource(key) || /\bthis\b/.test(String(key))))
   }
@@ -121,14 +121,6 @@ export class Decorated {
       prefixLength: prefix.length + instance.plain.length,
       signature: mark + ofInstance + own.signature,
     }
-  }
-
-  /**
-   * Returns the part of the key after the prefix for the simplest calls: those keyed by a single number, or by a string
-   * that needs no encoding. Otherwise, returns `undefined`.
-   */
-  simpleKeyOf(args: unknown[]): string | undefined {
-    return args.length === 1 && this.#isKeyedByArguments ? simpleKey(args[0]) : undefined
   }
 
   /** Returns the call's plain key, or `undefined` if computing it throws. */
