@@ -20,6 +20,8 @@ interface Member {
 export class Series {
   /** The pending writes to keys with this prefix, which a new invalidation must wait for. Unused for tags. */
   readonly changes = new WaitGroup()
+  /** The sequence number of the invalidation that started this series, even if it has ended. */
+  since = Number.POSITIVE_INFINITY
   readonly #members: Member[] = []
   #onGrowth: (() => void)[] = []
 
@@ -36,6 +38,7 @@ export class Series {
     let end!: () => void
     const member = { position, hasTakenEffect: false, ended: new Promise<void>((resolve) => (end = resolve)), end }
     members.push(member)
+    this.since = Math.min(this.since, position)
     for (const wake of this.#onGrowth.splice(0)) wake()
     return () => {
       member.hasTakenEffect = true
@@ -89,6 +92,15 @@ export class PendingInvalidations {
 
   get hasTags(): boolean {
     return this.#deletedTags.size > 0 || this.#expiredTags.size > 0
+  }
+
+  /** Whether a tag invalidation that was issued before `position` may still be pending. */
+  hasTagsBefore(position: number): boolean {
+    // A map lists its oldest series first.
+    return [this.#deletedTags, this.#expiredTags].some((byTag) => {
+      const [oldest] = byTag.values()
+      return oldest !== undefined && oldest.since < position
+    })
   }
 
   get isEmpty(): boolean {
