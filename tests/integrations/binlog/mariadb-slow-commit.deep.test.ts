@@ -5,7 +5,7 @@ import { followMysql } from '@mtaio/core/mysql'
 import mysql from 'mysql2/promise'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { openCache } from '#kit/clients/open-cache.js'
-import { takeClock } from '#kit/faults/take-clock.js'
+import { realClock, takeClock } from '#kit/faults/take-clock.js'
 import { type MysqlServer, requireMysql, startMysql } from '#kit/servers/mysql-server.js'
 import { requireRedis, startRedisServer } from '#kit/servers/redis-server.js'
 
@@ -63,7 +63,7 @@ describe.runIf(requireMysql('mariadb'))('followMysql on MariaDB', { timeout: 240
     "another process continues a large commit's repeats, and ends them on an idle server",
     async () => {
       const [server, redis] = await Promise.all([startBlog(5000), startRedisServer()])
-      const open = () => follow(server, '1h', openCache([redis], { operationTimeout: 20 }))
+      const open = () => follow(server, '1h', openCache([redis], { operationTimeout: 20, clock: realClock }))
       const first = await open()
       const skip = takeClock()
       await server.query(IMPORT, 'blog')

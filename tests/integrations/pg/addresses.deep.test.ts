@@ -5,6 +5,7 @@ import { TTLCache } from '@mtaio/core'
 import { describe, expect, it } from 'vitest'
 import { openCache } from '#kit/clients/open-cache.js'
 import { FaultProxy } from '#kit/faults/fault-proxy.js'
+import { realClock } from '#kit/faults/take-clock.js'
 import { requirePgBouncer, startPgBouncer, startPostgres } from '#kit/servers/postgres-server.js'
 import { requireRedis, startRedisServer } from '#kit/servers/redis-server.js'
 import { makeCertificate } from '../../../packages/distributed/test-support/secure-server.js'
@@ -133,8 +134,8 @@ describe.runIf(HAS_POSTGRES)('cachedDriver', () => {
 
 describe.runIf(HAS_POSTGRES && requireRedis())('two cachedDriver instances and a followPostgres follower', () => {
   it.each(['memory', 'Redis'])('invalidate and close independently when they share one cache in %s', async (store) => {
-    const cache =
-      store === 'memory' ? new TTLCache() : openCache([await startRedisServer()], { operationTimeout: '20s' })
+    const options = { operationTimeout: '20s', clock: realClock }
+    const cache = store === 'memory' ? new TTLCache() : openCache([await startRedisServer()], options)
     const [database, other] = [await postgres.open(), await postgres.open()]
     await other.query("update users set name = 'Other'")
     const { pass } = stopClocks()

@@ -1,4 +1,4 @@
-import { exactClock } from '@mtaio/core/engine'
+import { systemClock } from '@mtaio/core/engine'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { LoopClock } from './loop-clock.js'
 
@@ -10,7 +10,7 @@ it('LoopClock never passes setTimeout a negative delay, which Node.js 21 and lat
 })
 
 it("LoopClock excludes time when the event loop was blocked, and doesn't jump back afterward", async () => {
-  const now = vi.spyOn(exactClock, 'now').mockReturnValue(1000)
+  const now = vi.spyOn(systemClock, 'now').mockReturnValue(1000)
   onTestFinished(() => void vi.restoreAllMocks())
   const clock = new LoopClock()
   expect(clock.now()).toBe(1000)
@@ -25,7 +25,7 @@ it("LoopClock excludes time when the event loop was blocked, and doesn't jump ba
 function useFakeLoop(): { block(ms: number): void } {
   vi.useFakeTimers({ now: 0 })
   let blocked = 0
-  vi.spyOn(exactClock, 'now').mockImplementation(() => Date.now() + blocked)
+  vi.spyOn(systemClock, 'now').mockImplementation(() => Date.now() + blocked)
   onTestFinished(() => void vi.useRealTimers().restoreAllMocks())
   return {
     block(ms) {

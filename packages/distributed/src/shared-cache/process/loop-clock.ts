@@ -6,7 +6,7 @@
  * tell which of two events came first.
  */
 import type { CancelTimer, Clock } from '@mtaio/core'
-import { exactClock, setBackgroundTimer } from '@mtaio/core/engine'
+import { setBackgroundTimer, systemClock } from '@mtaio/core/engine'
 
 /** The interval of the heartbeat timer that detects a blocked event loop while the clock is in use, in milliseconds. */
 const BEAT_INTERVAL = 50
@@ -23,7 +23,7 @@ export class LoopClock implements Required<Clock> {
   private cancelBeat: CancelTimer | undefined
 
   readonly now = (): number => {
-    const now = exactClock.now()
+    const now = systemClock.now()
     if (this.cancelBeat === undefined) this.beatIn(BEAT_INTERVAL, now)
     // If the event loop was just blocked, subtract that time now instead of when the overdue heartbeat timer fires.
     // Otherwise, a deadline computed now would include the blocked time, and so expire too late.
@@ -61,7 +61,7 @@ export class LoopClock implements Required<Clock> {
     this.isUsed = false
     this.beatDueAt = now + delay
     this.cancelBeat = setBackgroundTimer(() => {
-      const firedAt = exactClock.now()
+      const firedAt = systemClock.now()
       this.discountBlock(firedAt)
       this.cancelBeat = undefined
       if (this.isUsed) this.beatIn(BEAT_INTERVAL, firedAt)
