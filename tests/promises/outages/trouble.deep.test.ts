@@ -134,7 +134,7 @@ it.runIf(requireRedis())(
     await fillMemory(full)
     for (const key of numbered(20)) {
       await cache.set(key, LONG)
-      await cache.increment(`n${key}`)
+      await cache.with({ consistency: 'one' }).increment(`n${key}`)
     }
     await cache.set('outdated', LONG)
     await cache.with({ consistency: 'all' }).getMany([...numbered(20), 'outdated'])
