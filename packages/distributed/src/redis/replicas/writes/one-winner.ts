@@ -14,10 +14,11 @@ import type { OperationContext } from '../../per-server/operation-context.js'
 import type { RedisLookup } from '../../per-server/redis-lookup.js'
 import { isTransient, isWriteRefusal } from '../../transport/errors.js'
 import { unconfirmedError } from '../failures.js'
+import { isUndecided } from '../reads/undecided.js'
 import type { ReplicaSet } from '../replica-set.js'
 
 const ADVICE =
-  "Nothing was changed. Retry when the server is back, or use cache.with({ consistency: 'one' }) to fail over, at the risk of a second winner or lost increments"
+  "Nothing was changed. Retry when the servers have recovered, or use cache.with({ consistency: 'one' }) to fail over, at the risk of a second winner or lost increments"
 
 /** Whether the call must have one winner, and there are several servers that could each pick their own. */
 export function needsOneWinner(replicas: ReplicaSet, call: OperationContext): boolean {
@@ -28,11 +29,14 @@ export function needsOneWinner(replicas: ReplicaSet, call: OperationContext): bo
  * Checks that a read which found no value can be relied on.
  *
  * @throws CacheConnectionError with the code `'UNCONFIRMED'` if the read found the trace of a value, and a replica that
- *   may hold it didn't respond.
+ *   may hold it didn't respond, or if missed writes have yet to show whether the value is valid.
  */
 export function confirmMiss(replicas: ReplicaSet, name: string, found: RedisLookup): void {
+  const { owners } = replicas.routing.routeOf(name)
+  if (isUndecided(replicas.notes, found, owners))
+    throw unconfirmedError(`this key's replicas have yet to receive writes that they missed. ${ADVICE}`)
   const hasTrace = found.state === 'unvouched' || (found.record?.isTombstone && isGap(found.record.bytes))
-  const silent = replicas.routing.routeOf(name).owners.find((owner) => found.responseFrom(owner) === undefined)
+  const silent = owners.find((owner) => found.responseFrom(owner) === undefined)
   if (hasTrace && silent) throw unconfirmedError(`only ${silent.id} may have this key's latest value. ${ADVICE}`)
 }
 

@@ -1,0 +1,19 @@
+import { isGap, isTombstone } from '../../format/envelope.js'
+import type { RedisLookup } from '../../per-server/redis-lookup.js'
+import type { Replica } from '../../per-server/replica.js'
+import type { NotePoller } from '../missed-write-notes/note-poller.js'
+
+/**
+ * Whether a possibly stale record may yet turn out to be valid, as just after a partition in which each side missed
+ * writes. The replicas that lack it are behind themselves, so that doesn't prove a deletion. If there was one, a running
+ * client is about to deliver it.
+ */
+export function isUndecided(notes: NotePoller, found: RedisLookup, owners: readonly Replica[]): boolean {
+  if (!found.isPossiblyStale) return false
+  return owners.every((owner) => {
+    const record = found.responseFrom(owner)?.record
+    if (record === undefined) return notes.names(owner)
+    if (isTombstone(record)) return isGap(record)
+    return !notes.standing.some(({ servers, isAbandoned }) => isAbandoned && servers.includes(owner.id))
+  })
+}
