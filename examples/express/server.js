@@ -38,10 +38,10 @@ process.once('SIGTERM', async () => {
   server.prependListener('request', (_request, response) => response.setHeader('Connection', 'close'))
   server.keepAliveTimeout = 1
   // Abort stalled requests before the platform kills the process.
-  setTimeout(() => server.closeAllConnections(), 8000).unref()
+  setTimeout(() => server.closeAllConnections(), 6000).unref()
   // An unreachable cache server can delay `beforeExit` for minutes. Handlers that outlast this timer
-  // can't invalidate (`CLOSED`), so keep both timers just below the kill deadline.
-  setTimeout(() => cache.close(), 9000).unref()
+  // can't invalidate (`CLOSED`), so set it three seconds before the kill, to let `close()` finish.
+  setTimeout(() => cache.close(), 7000).unref()
   await new Promise((resolve) => server.close(resolve))
   // This event fires once the remaining handlers have finished.
   process.once('beforeExit', () => cache.close())

@@ -91,10 +91,10 @@ process.once('SIGTERM', async () => {
   // Close keep-alive connections after their responses, or they would keep the server running.
   server.prependListener('request', (_request, response) => response.setHeader('Connection', 'close'))
   server.keepAliveTimeout = 1
-  setTimeout(() => server.closeAllConnections(), 8000).unref()
+  setTimeout(() => server.closeAllConnections(), 6000).unref()
   // An unreachable cache server can delay `beforeExit` for minutes. Handlers that outlast this timer
-  // can't invalidate (`CLOSED`), so keep both timers just below the kill deadline.
-  setTimeout(() => cache.close(), 9000).unref()
+  // can't invalidate (`CLOSED`), so set it three seconds before the kill, to let `close()` finish.
+  setTimeout(() => cache.close(), 7000).unref()
   await new Promise((resolve) => server.close(resolve))
   // Close the cache last, because a handler whose client has left may still be writing.
   process.once('beforeExit', () => cache.close())

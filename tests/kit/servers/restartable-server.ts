@@ -1,9 +1,10 @@
 /** A Redis server that a test can crash and start again on its port. */
+import { cpSync } from 'node:fs'
 import { IN_MEMORY, startRedisServer, temporaryFolder } from './redis-server.js'
 
 export interface RestartableServer {
   readonly port: number
-  /** Kills the server. It comes back with its last `SAVE`, or empty. */
+  /** Kills the server. It comes back with whatever it has saved. */
   restart(): Promise<void>
 }
 
@@ -16,4 +17,32 @@ export async function startRestartable(): Promise<RestartableServer> {
     running = await startRedisServer({ args, port })
   }
   return { port, restart }
+}
+
+export interface DurableServer extends RestartableServer {
+  /** Ends the server with SIGKILL. */
+  kill(): Promise<void>
+  /** Starts a killed server from its append-only file, or from a `backUp` of it. */
+  start(backup?: string): Promise<void>
+  /** Copies the server's files, and returns their folder. */
+  backUp(): string
+}
+
+/** Starts a server that writes each change to its append-only file before it responds. */
+export async function startDurable(): Promise<DurableServer> {
+  let folder = temporaryFolder()
+  const args = (): string[] => ['--save', '', '--appendonly', 'yes', '--appendfsync', 'no', '--dir', folder]
+  let running = await startRedisServer({ args: args() })
+  const { port } = running
+  const kill = (): Promise<void> => running.kill()
+  const start = async (backup = folder): Promise<void> => {
+    folder = backup
+    running = await startRedisServer({ args: args(), port })
+  }
+  const backUp = (): string => {
+    const copy = temporaryFolder()
+    cpSync(folder, copy, { recursive: true })
+    return copy
+  }
+  return { port, kill, start, backUp, restart: () => kill().then(() => start()) }
 }

@@ -4,6 +4,7 @@ import { decodeRecord, isGap } from '../../../packages/distributed/src/redis/for
 import { type MissedWriteNote, noteKeysOf, notesIn } from '../../../packages/distributed/src/redis/format/note.js'
 import { contentOf } from '../../../packages/distributed/src/redis/per-server/documents/documents.js'
 import { Placement } from '../../../packages/distributed/src/redis/replicas/placement.js'
+import { repair } from '../../../packages/distributed/src/redis/replicas/repair/repair.js'
 import { ALL_BYSTANDERS, countBystanders, storeBystanders } from './bystanders.js'
 import { type RecordedEvents, recordEvents } from './events.js'
 import {
@@ -46,6 +47,8 @@ export interface Standalone {
   open(name?: string): SimulatedCache
   /** Starts a client that knows only one server, so that the others can't hide what's stale or missing there. */
   openOnly(node: SimulatedNode): SimulatedCache
+  /** Runs `repair()` in a new process. A simulated cache lacks the method. */
+  repair(): Promise<unknown>
   /** Reads an absent key twice a second for `ms`, because an idle client doesn't poll the notes. */
   keepBusy(cache: SimulatedCache, ms: number): Promise<void>
 }
@@ -75,6 +78,7 @@ export function onStandalone(layout: Layout, test: (setup: Standalone) => Promis
       third: third!,
       open: (name = 'other') => testbed.client(name, settings).cache,
       openOnly: ({ id }) => testbed.client(`only ${id}`, {}, { nodes: [id] }).cache,
+      repair: () => repair(testbed.client('repair', settings).set),
       async keepBusy(busy, ms) {
         const end = testbed.time.now + ms
         while (testbed.time.now < end) {

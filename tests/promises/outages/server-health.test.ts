@@ -132,7 +132,7 @@ it('a replica that is loading its data stays down, although it responds to TIME 
     const answered = recordCommands(node, /^(TIME|INFO)/)
     node.comeBack()
     await testbed.sleep(2000)
-    expect(answered).toEqual(expect.arrayContaining(['TIME', 'INFO server']))
+    expect(answered).toEqual(expect.arrayContaining(['TIME', 'INFO']))
     expect(events.nodes).toEqual(['n1:1 down'])
     loading.stop()
     await testbed.sleep(2000)

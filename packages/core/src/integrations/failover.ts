@@ -1,9 +1,9 @@
 import type { Cache } from '../api/cache.js'
 
 /**
- * Returns a view on which `add` and `increment` keep working while a key's first replica is down. Use it where a second
- * winner or a lost increment does less harm than an error. Use it only for those calls, because it also lowers the
- * cache's quorums, and bypasses its near cache.
+ * Returns a view on which `add`, `increment`, and `originals` reads never reject with `UNCONFIRMED`. Use it where a
+ * second winner or a lost increment does less harm than an error. Use it only for those calls, because it also lowers
+ * the cache's quorums, and bypasses its near cache.
  */
 export function withFailover<T>(cache: Cache<T>): Cache<T> {
   return cache.with({ consistency: 'one' })

@@ -117,7 +117,7 @@ const invalidation = fc
   .map(([action, version, markers]) => markerOperation(action, 'signal', version, markers))
 const maintenance = fc
   .tuple(
-    fc.constantFrom(Opcode.claim, Opcode.markPrefix, Opcode.beginSweep, Opcode.endSweep),
+    fc.constantFrom(Opcode.claim, Opcode.markPrefix, Opcode.beginSweep, Opcode.endSweep, Opcode.flagOriginals),
     version,
     group,
     fc.constantFrom(HOUR, 3 * HOUR),
@@ -219,7 +219,11 @@ const histories = fc.array(
     { weight: 2, arbitrary: scriptCallOf(some(fc.oneof(maintenance, maintenance, logPrefix), 3)) },
     {
       weight: 1,
-      arbitrary: scriptCallOf(fc.constant([markerOperation(Opcode.checkRun, 'unused', NO_VERSION, GROUPS.plain!)])),
+      arbitrary: scriptCallOf(
+        fc
+          .constantFrom(0, Flag.RESTAMPS, Flag.REPLACES_ANYWAY, Flag.RESTAMPS | Flag.REPLACES_ANYWAY)
+          .map((flags) => [{ ...markerOperation(Opcode.checkRun, 'unused', NO_VERSION, GROUPS.plain!), flags }]),
+      ),
     },
     { weight: 1, arbitrary: immortalDeletion },
     { weight: 2, arbitrary: patch },

@@ -91,18 +91,15 @@ describe.runIf(requireRedis())('during an outage of the only server', () => {
 })
 
 describe.runIf(requireRedis())('a server that restarts from a snapshot', () => {
-  async function startSaving(more: string[] = []) {
-    const args = ['--dir', temporaryFolder(), '--save', '', ...more]
+  async function startSaving() {
+    const args = ['--dir', temporaryFolder(), '--save', '']
     const server = await startRedisServer({ args })
     const restart = () => server.kill().then(() => startRedisServer({ args, port: server.port }))
     return { port: server.port, restart }
   }
 
-  it.each([
-    ['', []],
-    [', also where INFO is forbidden', ['--rename-command', 'INFO', '']],
-  ])("doesn't cause stale reads if another replica has newer data%s", async (_, args) => {
-    const servers = [await startSaving(args), await startSaving(args)]
+  it("doesn't cause stale reads if another replica has newer data", async () => {
+    const servers = [await startSaving(), await startSaving()]
     const a = openCache(servers, { operationTimeout: 20 })
     a.on('error', () => undefined)
     const keys = numbered('k', 200)

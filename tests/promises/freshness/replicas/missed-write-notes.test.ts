@@ -277,7 +277,8 @@ describe('a reader', () => {
       first.comeBack()
       await keepBusy(reader, 2000)
       expect(await reader.get('key')).toBeUndefined()
-      expect(await countBystanders(reader)).toEqual({ entries: 0, sessions: 0 })
+      await expect(countBystanders(reader)).rejects.toMatchObject({ cause: { code: 'UNCONFIRMED' } })
+      expect(await reader.get('{t}bystander 0')).toBeUndefined()
       await reader.getOrSet('absent', () => 'loaded')
       expect(await reader.get('absent')).toBe('loaded')
       // The other replica could still confirm the distrusted values, so they aren't removed.

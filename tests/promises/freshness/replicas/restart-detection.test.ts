@@ -1,10 +1,13 @@
 /** A server that restarts from a snapshot holds stale values, which no client may use if another replica exists. */
 
 import type { Cache } from '@mtaio/core'
+import { CacheConnectionError } from '@mtaio/exceptions'
 import { describe, expect, it } from 'vitest'
-import { interceptCommands, recordCommands, rejectCommands } from '#kit/simulated/commands.js'
+import { ALL_BYSTANDERS, countBystanders } from '#kit/simulated/bystanders.js'
+import { delayCommands, interceptCommands, recordCommands, rejectCommands } from '#kit/simulated/commands.js'
 import { inScenario, ONE_SERVER, type Scenario, TWO_REPLICAS } from '#kit/simulated/scenario.js'
-import type { SimulatedNode } from '#kit/simulated/virtual-time.js'
+import { onStandalone } from '#kit/simulated/standalone.js'
+import { inVirtualTime, type SimulatedNode, type Testbed } from '#kit/simulated/virtual-time.js'
 
 const ROOT_MARKER_CHECK = /^EVALSHA .*unusedspace/
 
@@ -108,7 +111,7 @@ it("a replica that only drops its connections is checked once, keeps its entries
     await testbed.sleep(3000)
     second.goDown()
     expect(await cache.get('key')).toBe('kept')
-    expect([checks, scans]).toEqual([['INFO server'], []])
+    expect([checks, scans]).toEqual([['INFO'], []])
   }))
 
 it.each(['READONLY', 'NOPERM'])('a replica that rejects the check with %s can still be read', (code) =>
@@ -120,6 +123,81 @@ it.each(['READONLY', 'NOPERM'])('a replica that rejects the check with %s can st
     expect(await newClient().get('key')).toBe('kept')
   }),
 )
+
+it.each(['READONLY', 'NOPERM', 'MISCONF'])("a restarted replica that rejects the check with %s isn't read", (code) =>
+  inScenario(TWO_REPLICAS, async ({ cache, newClient, replicasOf }) => {
+    const [first] = replicasOf('key')
+    await cache.set('key', 'deleted')
+    first.takeSnapshot()
+    await cache.delete('key')
+    await cache.close()
+    replicasOf('key')[1].goDown()
+    first.restartFromSnapshot()
+    rejectCommands(first, /^EVAL/, `${code} no writes`)
+    await expect(newClient().get('key')).rejects.toBeInstanceOf(CacheConnectionError)
+  }),
+)
+
+describe('a root marker without a run ID', () => {
+  /** Stores a session on each of the servers, through clients that don't know of any other. */
+  async function storeAlone(testbed: Testbed, ids: readonly string[]): Promise<void> {
+    for (const id of ids) await testbed.client(`only ${id}`, {}, { nodes: [id] }).cache.set('key', 'kept', '1h')
+    await testbed.sleep(5000)
+  }
+
+  it('is trusted if no server has restarted since', () =>
+    inVirtualTime({ servers: 2 }, async (testbed) => {
+      await storeAlone(testbed, ['n1:1', 'n2:1'])
+      expect(await testbed.client('new').cache.get('key')).toBe('kept')
+    }))
+
+  it('is trusted after a restart if the cache has just gained its second server', () =>
+    inVirtualTime({ servers: 2 }, async (testbed) => {
+      await storeAlone(testbed, ['n1:1'])
+      testbed.node('n1:1').restartWithAllData()
+      await testbed.sleep(5000)
+      // The new server gets a marker before the old one has been checked.
+      delayCommands(testbed.node('n1:1'), /^INFO/, 300, { times: 1 })
+      const { cache } = testbed.client('new')
+      await cache.set('other', 'value')
+      expect(await cache.get('key')).toBe('kept')
+    }))
+
+  it.each([false, true])("isn't trusted after a restart beside another replica (which is down: %s)", (isDown) =>
+    inVirtualTime({ servers: 2 }, async (testbed) => {
+      await storeAlone(testbed, ['n1:1', 'n2:1'])
+      const [restarted, other] = testbed.nodes
+      other.execute(['DEL', 'mtaio:key'])
+      restarted.restartWithAllData()
+      if (isDown) other.goDown()
+      const read = testbed.client('new').cache.get('key')
+      await (isDown ? expect(read).rejects.toBeInstanceOf(CacheConnectionError) : expect(read).resolves.toBeUndefined())
+    }),
+  )
+})
+
+describe('if INFO has no run ID', () => {
+  it.each([1, 2])('on %i of two replicas, a new client refuses every call until that is fixed', (count) =>
+    inScenario(TWO_REPLICAS, async ({ testbed, newClient }) => {
+      const faults = testbed.nodes.slice(0, count).map((node) => interceptCommands(node, /^INFO/, () => 'role:master'))
+      const cache = newClient()
+      for (const call of [() => cache.get('key'), () => cache.set('key', 1), () => cache.start()])
+        await expect(call()).rejects.toMatchObject({ name: 'CacheConfigError', code: 'NEEDS_INFO' })
+      for (const fault of faults) fault.stop()
+      expect(await cache.get('key')).toBeUndefined()
+    }),
+  )
+
+  it('on a replaced replica, a running client reports it, and reads the other one', () =>
+    onStandalone({ servers: 2 }, async ({ cache, events, first }) => {
+      first.takeSnapshot()
+      await cache.set('key', 'new')
+      first.restartFromSnapshot()
+      rejectCommands(first, /^INFO/, 'NOPERM no permission')
+      for (let i = 0; i < 3; i++) expect(await cache.get('key')).toBe('new')
+      expect([await countBystanders(cache), events.codes]).toEqual([ALL_BYSTANDERS, ['NEEDS_INFO']])
+    }))
+})
 
 it("the only server isn't checked, and serves the entries that it restores", () =>
   inScenario(ONE_SERVER, async (scenario) => {

@@ -196,7 +196,7 @@ describe.runIf(requireRedis())('mtaio doctor', () => {
   it.each([
     ['{notes}', /^problem: .* did not report whether/],
     ['SCAN', /^warning: .* may be nearly empty/],
-    ['INFO', /^note: .* does not report a run ID/],
+    ['INFO', /^problem: .* does not report a run ID/],
   ])("doesn't report replication as ok if a server rejects commands containing %s", async (refused, finding) => {
     const lines = await Promise.all((await startServers(2)).map(({ port }) => FaultProxy.open(port)))
     await job(lines, fill)

@@ -323,6 +323,9 @@ it("a delayed write can't undo a delete after a load has replaced the tombstone 
     await cache.delete('key')
     const load = await beginLoad(cache, 'key', { tags: ['tag'] })
     await openOnly(second).deleteByTag('tag')
+    // A real connection keeps the value, its removal, and the new tombstone in order.
+    let writes = 0
+    first.mishapOf = () => ({ delay: 5 * writes++ })
     await load.finish('stale')
     await testbed.sleep(500)
     expect([await openOnly(first).get('key'), recordOn(first)]).toEqual([undefined, '<tombstone>'])

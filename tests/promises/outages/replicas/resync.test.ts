@@ -2,13 +2,7 @@
 import type { Cache } from '@mtaio/core'
 import { describe, expect, it } from 'vitest'
 import { ALL_BYSTANDERS, countBystanders } from '#kit/simulated/bystanders.js'
-import {
-  delayCommands,
-  interceptCommands,
-  loseReplies,
-  recordCommands,
-  rejectCommands,
-} from '#kit/simulated/commands.js'
+import { delayCommands, loseReplies, recordCommands, rejectCommands } from '#kit/simulated/commands.js'
 import {
   entriesOn,
   failOnlyAtDeadlines,
@@ -90,24 +84,6 @@ it('replaces the contents of an old snapshot', () =>
       'value',
       ALL_BYSTANDERS,
     ])
-  }))
-
-it('resyncs a server that forbids INFO after it restarts from an old snapshot', () =>
-  onStandalone({ servers: 2 }, async ({ cache, first, open, openOnly, keepBusy }) => {
-    first.takeSnapshot()
-    await cache.set('late', 'value')
-    await cache.close()
-    first.restartFromSnapshot()
-    rejectCommands(first, /^INFO/, 'NOPERM no permission')
-    // A simulated server can't run the script whose absence reveals the restart.
-    interceptCommands(
-      first,
-      (command) => command.at(-1) === 'restarted',
-      (command, execute) => execute(['DEL', ...command.slice(3, 5)]),
-    )
-    await keepBusy(open(), 2000)
-    const reader = openOnly(first)
-    expect([await reader.get('late'), await countBystanders(reader)]).toEqual(['value', ALL_BYSTANDERS])
   }))
 
 it('a short-lived client records the restart even while a third server hangs', () =>

@@ -203,7 +203,12 @@ describe('when one replica is full and the other is unreachable, a rejected set'
       const [full, away] = testbed.nodes
       full.refusal = 'OOM'
       away.goDown()
+      // Until the server has been down for a whole timeout, retries could leave no time to look for an old value.
+      await cache.get('missing')
+      await testbed.sleep(2500)
       await expect(cache.set('key', 'new')).rejects.toThrow()
+      // A real connection keeps the deletion behind the check for a record.
+      delayCommands(away, /^EVALSHA.* mtaio:key/, 5)
       away.comeBack()
       await testbed.sleep(4000)
       expect(full.engine.keys()).not.toContain('mtaio:key')

@@ -12,9 +12,9 @@ import { KINDS, sharedCaches } from '../../../integrations/adapters/shared-cache
 import { blockWith, evaluate } from '../printed.js'
 import { spanWith } from '../run-recipe.js'
 
-const DRAIN_MS = 8000
-/** Docker kills a process ten seconds after SIGTERM. */
-const BEFORE_KILL_MS = 9500
+const DRAIN_MS = 6000
+/** Docker kills a process ten seconds after SIGTERM, and `close()` can take over two. */
+const BEFORE_KILL_MS = 7500
 
 const caches = sharedCaches()
 

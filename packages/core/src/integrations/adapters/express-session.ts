@@ -1,5 +1,6 @@
 /** `@mtaio/core/express-session`: a session store for `express-session`. */
 
+import { CacheError } from '@mtaio/exceptions'
 import { type SessionData, Store } from 'express-session'
 import type { Cache, Transaction } from '../../api/cache.js'
 import type { Duration } from '../../api/values.js'
@@ -45,7 +46,7 @@ const MAX_RETRIES = 8
  * namespace until the cookie expires or the cache evicts it. By default, every request renews the session.
  *
  * A request that's in flight during a logout doesn't restore the destroyed session. Cache errors are passed to the
- * callbacks, so they reach Express's error handler.
+ * callbacks, so they reach Express's error handler. A session that replicas can't confirm counts as missing.
  *
  * @example
  * import session from 'express-session'
@@ -145,7 +146,10 @@ export class SessionStore extends Store {
    */
   override touch(id: string, session: SessionData, callback?: (error?: unknown) => void): void {
     if (this.#disableTouch) this.#renewableReads.delete(id)
-    answer(async () => (this.#disableTouch ? undefined : this.#renew(id, session)), callback)
+    answer(
+      async () => (this.#disableTouch ? undefined : this.#renew(id, session).catch(missingIfUnconfirmed)),
+      callback,
+    )
   }
 
   /** Deletes a session. It isn't an error if the session doesn't exist. */
@@ -177,7 +181,7 @@ export class SessionStore extends Store {
   }
 
   async #readRenewable(id: string): Promise<string | undefined> {
-    const renewable = await this.#updates!.readRenewable(id, true)
+    const renewable = await this.#updates!.readRenewable(id, true).catch(missingIfUnconfirmed)
     this.#keep(id, renewable)
     return renewable?.value
   }
@@ -282,6 +286,12 @@ export class SessionStore extends Store {
     if (maxAge && !this.#disableTouch) session.cookie.expires = new Date(Date.now() + maxAge)
     return session
   }
+}
+
+/** An error would keep a visitor from every page, even the one for logging in, until the other replica is back. */
+function missingIfUnconfirmed(error: unknown): undefined {
+  if (error instanceof CacheError && error.code === 'UNCONFIRMED') return undefined
+  throw error
 }
 
 /** `@fastify/session` recognizes a rejected save by the code `ENOENT`, which no `CacheError` has. */

@@ -63,7 +63,7 @@ export class RateLimitStore {
 
   /** Returns a client's request count and reset time, or `undefined` if it has no active window. */
   async get(key: string) {
-    const entry = await this.#counts.getEntry(await counterKey(this.prefix, key))
+    const entry = await withFailover(this.#counts).getEntry(await counterKey(this.prefix, key))
     return entry && infoOf(entry)
   }
 
@@ -215,7 +215,7 @@ export class NestThrottlerStorage {
    */
   async #count(name: string, windowMs: number): Promise<Count> {
     if ((this.#local.sync.peek(name) ?? 0) >= BLOCKED) {
-      const entry = await this.#counts.getEntry(name)
+      const entry = await withFailover(this.#counts).getEntry(name)
       if (entry !== undefined && entry.value >= BLOCKED) return entry
     }
     return addTo(this.#counts, name, 1, windowMs)

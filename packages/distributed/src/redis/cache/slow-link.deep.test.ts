@@ -14,7 +14,6 @@ import type { FaultProxy } from '#kit/faults/fault-proxy.js'
 import { type LinkSpeed, openLink, setSpeed } from '#kit/faults/slow-link.js'
 import {
   closeAfterTest,
-  IN_MEMORY,
   type RedisServer,
   requireRedis,
   startRedisServer,
@@ -27,7 +26,6 @@ import { DistributedCache, type DistributedCacheOptions, migrate } from '../../i
 import type { RedisStore } from '../store/redis-store.js'
 
 const HOST = '127.0.0.1'
-const WITHOUT_INFO = [...IN_MEMORY, '--rename-command', 'INFO', '']
 const SOON = { timeout: 30_000, interval: 20 }
 
 type Connect = (link: FaultProxy, speed: LinkSpeed) => Promise<DistributedCacheOptions>
@@ -122,11 +120,10 @@ describe.runIf(requireRedis())('reading large replies over a slow link', () => {
 
   // Each transfer takes just over a quarter of the timeout, which is when a congested connection is replaced.
   it.each([
-    { title: 'two standalone servers', args: IN_MEMORY, roundTrip: 0 },
-    { title: 'two standalone servers that forbid INFO', args: WITHOUT_INFO, roundTrip: 0 },
-    { title: 'two high-latency standalone servers', args: IN_MEMORY, roundTrip: 300 },
-  ])('get returns 1 MB from $title', async ({ args, roundTrip }) => {
-    const servers = await Promise.all([startRedisServer({ args }), startRedisServer({ args })])
+    { title: 'two standalone servers', roundTrip: 0 },
+    { title: 'two high-latency standalone servers', roundTrip: 300 },
+  ])('get returns 1 MB from $title', async ({ roundTrip }) => {
+    const servers = await Promise.all([startRedisServer(), startRedisServer()])
     const cache = await open(servers, [['large', 'x'.repeat(1_000_000)]], { megabits: 5, roundTrip }, 5)
     expect(await cache.get('large')).toHaveLength(1_000_000)
   })

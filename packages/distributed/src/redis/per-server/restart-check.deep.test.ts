@@ -1,3 +1,5 @@
+import type { Cache } from '@mtaio/core'
+import { CacheConfigError } from '@mtaio/exceptions'
 import { describe, expect, it, vi } from 'vitest'
 import { storeOf } from '#kit/clients/cache-files.js'
 import { openCache } from '#kit/clients/open-cache.js'
@@ -6,7 +8,6 @@ import { PASSING_REFUSALS } from '#kit/servers/hosted-services.js'
 import { IN_MEMORY, requireRedis, startRedisServer } from '#kit/servers/redis-server.js'
 import { command } from '#kit/servers/redis-topologies.js'
 import { startRestartable } from '#kit/servers/restartable-server.js'
-import { KeySpace } from '../format/keys.js'
 import type { RedisStore } from '../store/redis-store.js'
 import { stringsOf, textOf } from '../transport/protocol/reply.js'
 import type { Fetch, Fetched } from './commands/fetch.js'
@@ -15,10 +16,10 @@ const SOON = { timeout: 20_000, interval: 20 }
 const FETCHED: Fetched = { bytes: null, markers: new Map(), isAtomic: true }
 
 /** Opens a cache on two servers. `info.isAllowed` controls whether the first one reports its `run_id`. */
-async function open(isAllowed: boolean) {
+async function open() {
   const servers = await Promise.all([startRestartable(), startRestartable()])
   const links = await Promise.all(servers.map(({ port }) => FaultProxy.open(port)))
-  const info = { isAllowed }
+  const info = { isAllowed: true }
   links[0]!.refuse = ([name]) => (name === 'INFO' && !info.isAllowed ? "ERR unknown command 'INFO'" : undefined)
   const cache = openCache(links, { operationTimeout: 20, writeQuorum: 2 })
   cache.on('error', () => undefined)
@@ -29,12 +30,11 @@ async function open(isAllowed: boolean) {
 
 describe.runIf(requireRedis())('a reply that arrives over a new connection, after its restart check', () => {
   it.each([
-    { title: 'counts if the run_id is unchanged', restarts: false, hadInfo: true, hasInfo: true },
-    { title: 'is rejected if the run_id has changed', restarts: true, hadInfo: true, hasInfo: true },
-    { title: 'is rejected if the server restarted without INFO', restarts: true, hadInfo: true, hasInfo: false },
-    { title: 'is rejected if the server never allowed INFO', restarts: true, hadInfo: false, hasInfo: false },
-  ])('$title', async ({ restarts, hadInfo, hasInfo }) => {
-    const { server, links, info, replica } = await open(hadInfo)
+    { title: 'counts if the run_id is unchanged', restarts: false, hasInfo: true },
+    { title: 'is rejected if the run_id has changed', restarts: true, hasInfo: true },
+    { title: 'is rejected if the server restarted without INFO', restarts: true, hasInfo: false },
+  ])('$title', async ({ restarts, hasInfo }) => {
+    const { server, links, info, replica } = await open()
     const { restartCheck } = replica
     const { connection } = restartCheck
     const deliver = vi.fn()
@@ -45,16 +45,18 @@ describe.runIf(requireRedis())('a reply that arrives over a new connection, afte
     await vi.waitFor(async () => {
       await replica.request(['PING'], { deadline: replica.probeDeadline })
       await restartCheck.run()
-      expect([restartCheck.connection > connection, restartCheck.isDone]).toEqual([true, true])
+      expect([restartCheck.connection > connection, restartCheck.isDone]).toEqual([true, hasInfo])
     }, SOON)
     gated({} as Fetch, FETCHED)
-    expect(deliver.mock.calls[0]![1]).toMatchObject(restarts ? { code: 'CATCHING_UP' } : FETCHED)
+    expect(deliver.mock.calls[0]![1]).toMatchObject(
+      restarts ? { code: hasInfo ? 'CATCHING_UP' : 'NEEDS_INFO' } : FETCHED,
+    )
   })
 })
 
 describe.runIf(requireRedis())('a read that is resent to a restarted server', () => {
-  it.each([true, false])("doesn't return a value from its snapshot (INFO allowed: %s)", async (isAllowed) => {
-    const { server, links, cache, replica } = await open(isAllowed)
+  it("doesn't return a value from its snapshot", async () => {
+    const { server, links, cache, replica } = await open()
     await cache.set('key', 'deleted')
     await command(server, 'SAVE')
     await cache.delete('key')
@@ -74,65 +76,40 @@ describe.runIf(requireRedis())('a read that is resent to a restarted server', ()
   })
 })
 
-describe.runIf(requireRedis())('a client whose INFO is rejected, unlike those before it', () => {
-  const NO_PERMISSION = "NOPERM this user has no permissions to run the 'info' command"
+describe.runIf(requireRedis())('a client whose INFO is rejected', () => {
+  const sessionsOf = (cache: Cache) => cache.namespace('sessions', { originals: true })
 
-  async function openOnReplicas() {
-    const servers = await Promise.all([startRestartable(), startRestartable()])
-    const links = await Promise.all(servers.map(({ port }) => FaultProxy.open(port)))
-    const connect = () => {
-      const cache = openCache(links, { operationTimeout: 20, writeQuorum: 2 })
-      cache.on('error', () => undefined)
-      return cache
-    }
-    const rejectInfo = (error: string | undefined): void => {
-      for (const link of links) link.refuse = ([name]) => (name === 'INFO' ? error : undefined)
-    }
-    return { servers, links, connect, rejectInfo }
-  }
-
-  it.each([PASSING_REFUSALS.elastiCacheServerless, NO_PERMISSION])('keeps their entries after %j', async (error) => {
-    const { connect, rejectInfo } = await openOnReplicas()
-    const first = connect()
-    await first.repair()
-    await first.namespace('sessions', { originals: true }).set('ada', 1)
-    rejectInfo(error)
-    expect(await connect().namespace('sessions', { originals: true }).get('ada')).toBe(1)
+  it('is refused at its first call, and finds all entries after the fix that the error names', async () => {
+    const servers = await Promise.all([startRedisServer(), startRedisServer()])
+    const everywhere = (...words: string[]) => Promise.all(servers.map((server) => command(server, ...words)))
+    await sessionsOf(openCache(servers, { operationTimeout: 20 })).set('ada', 1)
+    await everywhere('ACL', 'SETUSER', 'app', 'on', '>secret', '~*', '+@all', '-@dangerous')
+    await everywhere('SCRIPT', 'FLUSH')
+    const sessions = sessionsOf(openCache(servers, { username: 'app', password: 'secret', operationTimeout: 20 }))
+    const error = await sessions.get('ada').catch((each) => each)
+    expect(error).toBeInstanceOf(CacheConfigError)
+    await everywhere('ACL', 'SETUSER', 'app', /ACL SETUSER <user> (\S+)/.exec(error.message)![1]!)
+    expect(await sessions.get('ada')).toBe(1)
   })
 
-  it('still detects a restart', async () => {
-    const { servers, links, connect, rejectInfo } = await openOnReplicas()
-    const first = connect()
-    await first.repair()
-    await first.set('key', 'deleted')
-    await command(servers[0], 'SAVE')
-    await first.delete('key')
-    await first.close()
-    await servers[0].restart()
-    rejectInfo(PASSING_REFUSALS.elastiCacheServerless)
-    links[1]!.begin({ what: 'cut' })
-    expect(await connect().get('key')).toBeUndefined()
+  it('waits out a temporary rejection', async () => {
+    const { links, cache } = await open()
+    await sessionsOf(cache).set('ada', 1)
+    let rejections = 0
+    for (const link of links)
+      link.refuse = ([name]) =>
+        name === 'INFO' && rejections++ < 4 ? PASSING_REFUSALS.elastiCacheServerless : undefined
+    expect(await sessionsOf(openCache(links, { operationTimeout: 20 })).get('ada')).toBe(1)
   })
 
-  it.each([
-    ['the marker', []],
-    ["an evicted marker's backup", new KeySpace('mtaio').markers],
-  ])('still detects a restart that clients with INFO have missed, because %s has no run_id', async (_, evicted) => {
-    const { servers, links, connect, rejectInfo } = await openOnReplicas()
-    rejectInfo(NO_PERMISSION)
-    const first = connect()
-    await first.repair()
-    await first.set('key', 'deleted')
-    for (const key of evicted) expect(await command(servers[0], 'DEL', key)).toBe(1)
-    await command(servers[0], 'SAVE')
-    await first.delete('key')
-    await first.close()
-    await servers[0].restart()
-    links[1]!.begin({ what: 'cut' })
-    rejectInfo(undefined)
-    // The first one saves the current run_id, which the second one then finds.
-    for (let i = 0; i < 2; i++) await connect().get('other')
-    rejectInfo(NO_PERMISSION)
-    expect(await connect().get('key')).toBeUndefined()
+  it('works without replication', async () => {
+    const args = [...IN_MEMORY, '--rename-command', 'INFO', '']
+    const servers = await Promise.all([startRedisServer({ args }), startRedisServer({ args })])
+    await expect(openCache(servers, { operationTimeout: 20 }).start()).rejects.toMatchObject({ code: 'NEEDS_INFO' })
+    for (const [nodes, options] of [
+      [servers.slice(1), {}],
+      [servers, { replicationFactor: 1 }],
+    ] as const)
+      expect(await openCache(nodes, { ...options, operationTimeout: 20 }).getOrSet('key', () => 1)).toBe(1)
   })
 })

@@ -25,6 +25,8 @@ const ACTIVE = '{"writer":7,"at":5000,"servers":["server1"],"since":4000,"until"
 const ABANDONED = '{"writer":7,"at":5000,"servers":["server1"],"since":4000,"until":4500,"isAbandoned":true}'
 const RESOLVED_NOTE = '{"writer":7,"at":5000,"servers":[],"since":5000,"until":5000,"keptUntil":306000}'
 const RESTART = '{"writer":8549714779,"at":5000,"servers":["server1"],"since":5000,"until":-1,"isAbandoned":true}'
+/** A field that a note may lack. */
+const REACHED_ONE = '{"reachedOne":true}'
 const PROGRESS_KEY = 'mtaio#//{notes}catch-up'
 const FAR_FUTURE = 9e12
 const SOON = { timeout: 20_000, interval: 10 }
@@ -92,9 +94,13 @@ describe('the stored JSON of missed-write notes', () => {
     const id = (storeOf(writer) as RedisStore).replicas.time.writer
     const storedFields = async () => ((await read(`mtaio#//{notes}${id % 16}`)) as object[]).map(fieldsOf)
     await writer.delete('key')
-    await vi.waitFor(async () => expect(await storedFields()).toContainEqual(fieldsOf(JSON.parse(ACTIVE))), SOON)
+    await vi.waitFor(
+      async () =>
+        expect(await storedFields()).toContainEqual(fieldsOf({ ...JSON.parse(ACTIVE), ...JSON.parse(REACHED_ONE) })),
+      SOON,
+    )
     await writer.close().catch(() => undefined)
-    expect(await storedFields()).toContainEqual(fieldsOf(JSON.parse(ABANDONED)))
+    expect(await storedFields()).toContainEqual(fieldsOf({ ...JSON.parse(ABANDONED), ...JSON.parse(REACHED_ONE) }))
   })
 })
 
@@ -128,7 +134,7 @@ describe("anti-entropy repair's stored progress", () => {
     const expected = JSON.parse(`[
       {${common},"servers":["server0"],"at":${start}},
       {${common},"servers":["server0"],"at":${start + 1000},"renewals":1},
-      {${common},"servers":[],"at":${start + 1000}}
+      {${common},"servers":[],"at":${start + 1000},"run":${client.server.run}}
     ]`)
     await vi.waitFor(() => expect(revisionsOf(client)).toEqual(expect.arrayContaining(expected)), SOON)
   })

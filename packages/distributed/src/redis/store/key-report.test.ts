@@ -2,7 +2,6 @@
 
 import { explain } from '@mtaio/distributed'
 import { expect, it } from 'vitest'
-import { rejectCommands } from '#kit/simulated/commands.js'
 import { inScenario, ONE_SERVER, REDIS_CLUSTER, TWO_REPLICAS } from '#kit/simulated/scenario.js'
 import { inVirtualTime } from '#kit/simulated/virtual-time.js'
 
@@ -37,16 +36,17 @@ it("says that a value isn't trusted if its only holder has missed writes", () =>
     })
   }))
 
-it("reports a restart from a snapshot that a read-only client can't handle", () =>
+it('reports a restart from a snapshot that the CLI leaves to other clients', () =>
   inVirtualTime({ servers: 2 }, async (testbed) => {
     await testbed.client('writer').cache.set('key', 'value')
     await testbed.sleep(100)
     for (const node of testbed.nodes) {
       node.takeSnapshot()
       node.restartFromSnapshot()
-      rejectCommands(node, /^EVAL/, 'NOPERM no permission')
     }
-    expect(await explain(testbed.client('reader').cache, 'key')).toMatchObject({
+    const visitor = testbed.client('visitor')
+    for (const { deps } of visitor.set.all) Object.assign(deps, { isVisitor: true })
+    expect(await explain(visitor.cache, 'key')).toMatchObject({
       state: 'invalidated',
       reason: expect.stringContaining('restarted from a snapshot'),
     })

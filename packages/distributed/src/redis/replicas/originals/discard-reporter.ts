@@ -1,0 +1,66 @@
+/** Emits an `'error'` event with the code `DISCARDED` when replicas give up entries that can't be reloaded. */
+import { LONG_AGO } from '@mtaio/core/engine'
+import { CacheConnectionError } from '@mtaio/exceptions'
+import { keptUntil } from '../../format/envelope.js'
+import type { KeySpace } from '../../format/keys.js'
+import type { RedisLookup } from '../../per-server/redis-lookup.js'
+import type { Replica } from '../../per-server/replica.js'
+import type { ReplicaSet } from '../replica-set.js'
+
+/** The minimum interval between two events, in ms. One restart can discard millions of entries. */
+const REPORT_EVERY = 60_000
+const ADVICE = 'to keep them, set appendonly yes on every server, and await repair() after each restart or outage'
+
+export class DiscardReporter {
+  #reportedAt = LONG_AGO
+  /** Each server's run when this client last knew that no server awaited a resync. */
+  #settledRuns: ReadonlyMap<Replica, number> = new Map()
+  /** The servers that have restarted since then, and were seen to await a resync. */
+  readonly #restarted = new Set<Replica>()
+
+  constructor(private readonly replicas: ReplicaSet) {
+    replicas.notes.listeners.add(() => this.#checkRestarts())
+  }
+
+  /** Reports a record that a read has rejected, although all of its replicas have responded. */
+  onRejected(space: KeySpace, found: RedisLookup, owners: readonly Replica[]): void {
+    const { notes, time } = this.replicas
+    if (keptUntil(found.record!) <= time.now()) return
+    // A healthy replica that lacks the key shows that the record is just a leftover from a backup.
+    const showsDeletion = (owner: Replica): boolean =>
+      found.responseFrom(owner)?.record === undefined && !notes.names(owner) && !notes.mayAwaitResync(owner)
+    if (!found.isPossiblyStale && owners.some(showsDeletion)) return
+    this.#report(
+      `entries in the originals namespace ${space.path} were discarded, because no replica could confirm them`,
+    )
+  }
+
+  /** Servers that restart empty leave no record to reject, so only a client that knew them before can tell. */
+  #checkRestarts(): void {
+    const { all, notes, deps, originalsFlags } = this.replicas
+    for (const server of all) {
+      const hasRestarted = (this.#settledRuns.get(server) || server.run) !== server.run
+      if (hasRestarted && notes.restarts.some(({ servers }) => servers.includes(server.id))) this.#restarted.add(server)
+    }
+    const restarted = [...this.#restarted]
+    const isLoss =
+      restarted.length >= deps.quorums.replicationFactor &&
+      restarted.some(({ restartCheck }) => !restartCheck.hasAppendOnlyFile)
+    if (isLoss && originalsFlags.areInUse) {
+      const ids = restarted.map(({ id }) => id).join(' and ')
+      this.#report(
+        `entries in originals namespaces were discarded, because ${ids} restarted without a resync in between`,
+      )
+    }
+    if (!isLoss && all.some((server) => !server.isUp || notes.mayAwaitResync(server))) return
+    this.#restarted.clear()
+    this.#settledRuns = new Map(all.map((server) => [server, server.run]))
+  }
+
+  #report(what: string): void {
+    const { clock, events, isVisitor } = this.replicas.deps
+    if (isVisitor || clock.now() < this.#reportedAt + REPORT_EVERY) return
+    this.#reportedAt = clock.now()
+    events.onError(new CacheConnectionError(`${what}; ${ADVICE}`, { code: 'DISCARDED' }))
+  }
+}
