@@ -57,6 +57,24 @@ export class Ledger {
     }
   }
 
+  /** Allows the return of entries whose replacement or removal may have reached only a disk that's now lost. */
+  mayUndoChangesInTrouble(): void {
+    for (const entry of [...this.#written.values()].flat()) if (entry.replaced === 'in trouble') delete entry.replaced
+  }
+
+  /**
+   * Records the values that a read has found after a repair. All replicas now agree on them, so they must survive, and
+   * no other value may return.
+   */
+  repaired(values: ReadonlyMap<string, unknown>): void {
+    for (const [key, value] of values) {
+      for (const entry of this.#written.get(key) ?? []) {
+        if (entry.value === value) this.#kept.set(key, entry)
+        else entry.replaced = 'in health'
+      }
+    }
+  }
+
   /** Allows misses for these keys until they're written again. */
   mayLose(concerns: (key: string) => boolean = () => true): void {
     for (const key of this.#kept.keys()) if (concerns(key)) this.#kept.delete(key)
