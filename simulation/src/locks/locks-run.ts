@@ -171,9 +171,11 @@ export class LocksRun implements Run, Members {
     call.isOver = true
   }
 
-  #checkSingleHolder({ name, lock }: LockCall): void {
+  #checkSingleHolder(call: LockCall): void {
+    const { name, lock } = call
     for (const other of this.#calls) {
       if (other.lock !== lock || other.heldSince === undefined || this.#mayHaveLost(other)) continue
+      if (this.#mayHaveLostBeforeReply(call, other)) continue
       this.violations.push(broken('two-holders', `${name} gets ${nameOf(lock)} while ${other.name} holds it`))
     }
   }
@@ -184,6 +186,13 @@ export class LocksRun implements Run, Members {
     const overlapping = this.#disruptions.filter((disruption) => overlaps([disruption], { startedAt, endedAt: now }))
     if (overlapping.some(({ kind }) => kind === 'loss')) return true
     return (overlapping.length > 0 || this.#gone.has(member)) && now >= startedAt + ttl - this.deployment.skew
+  }
+
+  /** The call that starts its work second may have been the first holder, whose lock was evicted before the reply arrived. */
+  #mayHaveLostBeforeReply({ startedAt }: LockCall, other: LockCall): boolean {
+    const period = { startedAt: Math.max(startedAt, this.time.now - OPERATION_TIMEOUT), endedAt: other.startedAt }
+    const losses = this.#disruptions.filter(({ kind }) => kind === 'loss')
+    return period.startedAt <= period.endedAt && overlaps(losses, period)
   }
 
   async #conclude(locks: readonly LockName[]): Promise<void> {
