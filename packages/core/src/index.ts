@@ -23,6 +23,7 @@ export type { Cache, Transaction } from './api/cache.js'
 export type { CacheEvents, CacheStats, RemovalCause } from './api/events.js'
 export type {
   ConsistencyOptions,
+  Entries,
   Expiry,
   GetOrSetOptions,
   IncrementOptions,
@@ -38,7 +39,7 @@ export type {
 } from './api/options.js'
 export type { SchemaIssue, SchemaResult, StandardSchema } from './api/schema.js'
 export type { Inspection, SyncCache, SyncGetOrSetOptions, SyncLoadContext, SyncTransaction } from './api/sync-cache.js'
-export type { CacheEntry, CacheKey, CacheValue, Duration, Entries } from './api/values.js'
+export type { CacheEntry, CacheKey, CacheValue, Duration } from './api/values.js'
 export { type CancelTimer, type Clock, systemClock } from './async/clock.js'
 export { aroundTransaction } from './freshness/around-transaction.js'
 export { type Mismatch, type StopVerifying, type VerifyHitsOptions, verifyHits } from './freshness/verify-hits.js'

@@ -8,6 +8,7 @@
 import type { CacheEvents, CacheStats } from './events.js'
 import type {
   ConsistencyOptions,
+  Entries,
   Expiry,
   GetOrSetOptions,
   IfUndefined,
@@ -22,7 +23,7 @@ import type {
   TransactionOptions,
 } from './options.js'
 import type { StandardSchema } from './schema.js'
-import type { CacheEntry, Duration, Entries } from './values.js'
+import type { CacheEntry, Duration } from './values.js'
 
 /** An optimistic cache transaction. It can read its own writes, but other callers don't see them until it commits. */
 export interface Transaction<T, Input = T> extends AsyncDisposable {

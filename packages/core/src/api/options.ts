@@ -1,6 +1,6 @@
 /** The options of the methods that all caches share, and the loaders that `getOrSet` calls. */
 import type { StandardSchema } from './schema.js'
-import type { Duration, Entries } from './values.js'
+import type { Duration } from './values.js'
 
 /** Options for `cache.namespace`. They apply to the returned handle, so pass them wherever you open the namespace. */
 export interface NamespaceOptions<T = any> {
@@ -55,6 +55,12 @@ export interface SetOptions {
 
 /** When an entry expires: a TTL, or options with `ttl` or `expiresAt`. */
 export type Expiry = Duration | Pick<SetOptions, 'ttl' | 'expiresAt'>
+
+/** Entries to store: an object, a `Map`, or `[key, value]` pairs with an optional TTL or options as a third element. */
+// Keep this order and avoid `Record`, or TypeScript won't infer tuples from `users.map((user) => [user.id, user])`.
+export type Entries<T> =
+  | Iterable<readonly [key: string, value: T, options?: Duration | SetOptions]>
+  | { readonly [key: string]: T }
 
 /** Options for `increment`. */
 export interface IncrementOptions {

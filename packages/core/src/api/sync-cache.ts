@@ -5,6 +5,7 @@
  */
 import type { CacheEvents, CacheStats } from './events.js'
 import type {
+  Entries,
   Expiry,
   GetOrSetOptions,
   IfUndefined,
@@ -17,7 +18,7 @@ import type {
   TransactionOptions,
 } from './options.js'
 import type { StandardSchema } from './schema.js'
-import type { CacheEntry, Duration, Entries } from './values.js'
+import type { CacheEntry, Duration } from './values.js'
 
 /** The argument that `cache.sync.getOrSet` passes to your loader. */
 export type SyncLoadContext<T> = Omit<LoadContext<T>, 'signal'>

@@ -1,5 +1,4 @@
 /** The keys, values, and durations that all caches accept and return. */
-import type { SetOptions } from './options.js'
 
 /** A cache key: a non-empty string of up to 64 KiB. */
 export type CacheKey = string
@@ -12,12 +11,6 @@ export type CacheValue = NonNullable<unknown> | null
  * `'1d'`, `'2w'`, `'1y'`, `'5 minutes'`, `'1h30m'`). `Infinity` means no limit.
  */
 export type Duration = number | string
-
-/** Entries to store: an object, a `Map`, or `[key, value]` pairs with an optional TTL or options as a third element. */
-// Keep this order and avoid `Record`, or TypeScript won't infer tuples from `users.map((user) => [user.id, user])`.
-export type Entries<T> =
-  | Iterable<readonly [key: string, value: T, options?: Duration | SetOptions]>
-  | { readonly [key: string]: T }
 
 /** A cached value and its metadata, as returned by `getEntry`. */
 export interface CacheEntry<T> {
