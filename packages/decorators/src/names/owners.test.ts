@@ -101,15 +101,13 @@ it('refuses a wrapped function that uses `this instanceof`, unless the answer is
   expect(await memoize(new TTLCache(), mock).call(new Admins())).toBe('called')
 })
 
-it('refuses a wrapped function that uses `this` as the key of a WeakMap, until it has keyThis', async () => {
+it('separates the callers of a wrapped function that uses `this` as the key of a WeakMap by keyThis', async () => {
   const tenants = new WeakMap<object, string>()
   async function tenantOf(this: object): Promise<string> {
     return tenants.get(this) ?? 'public'
   }
   const [north, south] = [{}, {}]
   tenants.set(north, 'north').set(south, 'south')
-  await expect(memoize(new TTLCache(), tenantOf).call(north)).rejects.toThrow(/needs `keyThis`/)
-
   const keyed = memoize(new TTLCache(), tenantOf, { keyThis: (self: object) => tenants.get(self) })
   expect([await keyed.call(north), await keyed.call(south)]).toEqual(['north', 'south'])
 })

@@ -3,13 +3,9 @@
  * `api.findUser()`, and its source doesn't reliably show whether it's used. So it gets one that throws when it's read.
  */
 import { CacheConfigError } from '@mtaio/exceptions'
-import { sourceOf } from '../keys/function-source.js'
 import { isPlainObject } from '../keys/plain-objects.js'
 import { nameOf } from '../messages.js'
 import type { Subject } from '../names/members.js'
-
-/** Matches a lookup such as `tenants.get(this)`. A `WeakMap` uses only its key's identity, which no trap can see. */
-const THIS_AS_KEY = /\.(get|has|set)\(this[,)]/
 
 export async function callWithoutThis(subject: Subject, self: object, args: unknown[]): Promise<unknown> {
   let refusal: CacheConfigError | undefined
@@ -20,7 +16,6 @@ export async function callWithoutThis(subject: Subject, self: object, args: unkn
     )
     throw refusal
   }
-  if (THIS_AS_KEY.test(sourceOf(subject.original))) refuse()
   const traps: ProxyHandler<object> = {
     get: refuse,
     set: refuse,
