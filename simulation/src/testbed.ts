@@ -21,6 +21,8 @@ export interface ClientOptions {
   readonly nodes?: readonly string[]
   /** How far ahead the client's wall clock is, in ms. @defaultValue 0 */
   readonly skew?: number
+  /** Whether the client acts like the CLI, which can use some of a cache's servers without removing the others. */
+  readonly isVisitor?: boolean
 }
 
 export class Testbed {
@@ -46,8 +48,8 @@ export class Testbed {
 
   /** Starts a client process. `network.cut` refers to it by its name. */
   client(name: string, settings: Settings = {}, options: ClientOptions = {}): SimulatedClient {
-    const { nodes = this.nodes.map(({ id }) => id), skew = 0 } = options
-    const client = new SimulatedClient(name, settings, nodes, this.time, this.network, this.#random, skew)
+    const { nodes = this.nodes.map(({ id }) => id), skew = 0, isVisitor } = options
+    const client = new SimulatedClient(name, settings, nodes, this.time, this.network, this.#random, skew, isVisitor)
     this.#clients.push(client)
     return client
   }

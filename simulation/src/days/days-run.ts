@@ -68,6 +68,8 @@ export class DaysRun implements Run {
   /** The time of the most recent failed call, in ms. */
   #failedAt = Number.NEGATIVE_INFINITY
   #increments = 0
+  /** Whether two server lists are in use. Calls may then be rejected, but reads must stay fresh. */
+  #isDeploying = false
   /**
    * The servers that have failed since all servers were last up to date, and the keys written during or just after
    * those failures.
@@ -118,7 +120,7 @@ export class DaysRun implements Run {
   }
 
   get #isHealthy(): boolean {
-    return this.#fault === undefined && this.time.now >= this.#healedAt + GRACE
+    return this.#fault === undefined && !this.#isDeploying && this.time.now >= this.#healedAt + GRACE
   }
 
   async #play(phases: readonly Phase[], maintenance: Maintenance | undefined): Promise<void> {
@@ -163,16 +165,27 @@ export class DaysRun implements Run {
     this.#expectAllCopies()
   }
 
-  async #resize({ list, job, repairsAfter }: Resize): Promise<void> {
+  async #resize({ list, jobs, isRolledBack }: Resize): Promise<void> {
+    const oldList = this.#list
     const before = new Placement(this.#listedIds)
     this.#list = list
     const after = new Placement(this.#listedIds)
     this.trace?.note(`the list becomes ${after.ids.join(' ')}`)
-    // Without replication, entries that change owner are lost, because clients don't read from the former owner.
-    if (this.#copies === 1) this.#ledger.mayLose((key) => before.order(key)[0] !== after.order(key)[0])
-    await this.#visit(job)
-    await this.#sleep(repairsAfter)
+    // Without replication, a removed server's entries are lost. A job with the old list removes an added server again.
+    const mayMove = (key: string): boolean => before.order(key)[0] !== after.order(key)[0]
+    this.#isDeploying = true
+    for (const { hasNewList, job, pause } of jobs) {
+      this.#list = hasNewList ? list : oldList
+      this.trace?.note(`a job starts with ${this.#listedIds.join(' ')}`)
+      if (this.#copies === 1) this.#ledger.mayLose(mayMove)
+      await this.#visit(job)
+      await this.#sleep(pause)
+    }
+    if (this.#copies === 1) this.#ledger.mayLose(mayMove)
+    this.#list = isRolledBack ? oldList : list
     await this.#runRepairScript()
+    this.#isDeploying = false
+    this.#expectAllCopies()
   }
 
   get #listedIds(): string[] {
@@ -328,7 +341,7 @@ export class DaysRun implements Run {
     const { quorum, readQuorum } = this.scenario.settings
     // Counters are exempt, because an increment only needs one replica.
     const isAlwaysFresh = quorum === 'strict' && readQuorum === 2 && key !== COUNTER
-    const mustBeFresh = isHealthy || isAlwaysFresh
+    const mustBeFresh = isHealthy || isAlwaysFresh || this.#isDeploying
     const violation = this.#ledger.checkRead(key, value, { now: this.time.now, mustBeFresh, mustHit: isHealthy })
     if (violation !== undefined) this.violations.push(violation)
   }
@@ -356,7 +369,13 @@ export class DaysRun implements Run {
       const hasCopyUp = this.#copies > (this.#fault?.servers.length ?? 0) && this.scenario.settings.quorum !== 'strict'
       if (call.kind === 'getOrSet') ledger.loaded(call.key, entry)
       else if (call.kind === 'set') ledger.wrote(call.key, entry, outcome, this.#mustKeep(member, outcome))
-      else ledger.wrote(call.key, entry, { ...outcome, isAcknowledged: outcome.isHealthy || hasCopyUp }, false)
+      else
+        ledger.wrote(
+          call.key,
+          entry,
+          { ...outcome, isAcknowledged: outcome.isHealthy || (hasCopyUp && !this.#isDeploying) },
+          false,
+        )
     }
   }
 

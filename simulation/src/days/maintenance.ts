@@ -16,13 +16,20 @@ export interface Restart {
   readonly resync: 'a script repairs' | 'the application runs' | 'the application starts'
 }
 
-/** The server list changes for new processes, a job runs, and a script calls `repair()`. */
+/** A deploy changes the server list. Jobs with both lists run, and then a script with the final list calls `repair()`. */
 export interface Resize {
   /** The indexes of the servers in the new list. */
   readonly list: readonly number[]
+  readonly jobs: readonly DeployJob[]
+  /** Whether the old list is the final one. */
+  readonly isRolledBack: boolean
+}
+
+interface DeployJob {
+  readonly hasNewList: boolean
   readonly job: Visit
-  /** The delay between the job and `repair()`, in ms. */
-  readonly repairsAfter: number
+  /** The pause after the job, in ms. */
+  readonly pause: number
 }
 
 export interface Maintenance {
@@ -53,14 +60,16 @@ export function drawMaintenance(
   const work = copies === 1 ? 'resize' : random.weighted({ restart: 3, replace: 1, resize: 2 })
   if (work === 'resize') {
     const removed = count > Math.max(2, copies) && random.chance(0.5) ? random.pick(servers) : undefined
-    const list = removed === undefined ? [...servers, count] : servers.filter((each) => each !== removed)
-    // Only some keys get another owner, so the job deletes several.
-    const deletions = BYSTANDERS.filter(() => random.chance(0.4)).map((key): Call => ({ kind: 'delete', key }))
-    const { calls, end } = drawJob()
-    return {
-      after,
-      steps: [{ list, job: { calls: [...deletions, ...calls], end }, repairsAfter: random.pick([0, 6 * MINUTE]) }],
-    }
+    const kept = servers.filter((each) => each !== removed)
+    const list = removed === undefined || random.chance(0.3) ? [...kept, count] : kept
+    const jobs = Array.from({ length: 2 + random.integer(6) }, (): DeployJob => {
+      // Only some keys get another owner, so a job deletes several.
+      const deletions = BYSTANDERS.filter(() => random.chance(0.15)).map((key): Call => ({ kind: 'delete', key }))
+      const { calls, end } = drawJob()
+      const pause = random.pick([0, 5000, 7000, 35_000, 6 * MINUTE])
+      return { hasNewList: random.chance(0.7), job: { calls: [...deletions, ...calls], end }, pause }
+    })
+    return { after, steps: [{ list, jobs, isRolledBack: random.chance(0.3) }] }
   }
   // A replacement takes the id of the dead server, so clients see a long outage after which that server is empty.
   const isReplaced = work === 'replace'

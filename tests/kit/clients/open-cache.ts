@@ -1,5 +1,7 @@
 /** A `DistributedCache` over servers on loopback, closed when its test has ended. */
 import { DistributedCache, type DistributedCacheOptions } from '../../../packages/distributed/src/index.js'
+import type { RedisStore } from '../../../packages/distributed/src/redis/store/redis-store.js'
+import { stateOf } from '../../../packages/distributed/src/shared-cache/interop/internals.js'
 import { closeAfterTest } from '../servers/redis-server.js'
 
 /** @param nodes - servers, proxies or nodes that listen on 127.0.0.1 */
@@ -16,6 +18,16 @@ export function openCacheWithFixedIds(
   options: Omit<DistributedCacheOptions, 'nodes'> = {},
 ): DistributedCache<unknown> {
   return open({ nodes: nodes.map(({ port }, i) => ({ id: `server${i}`, host: '127.0.0.1', port })), ...options })
+}
+
+/**
+ * Makes a new client of some of a cache's servers act like the CLI, so that it shows what they hold. An ordinary client
+ * would have the other servers removed.
+ */
+export function asVisitor<Client extends DistributedCache<any>>(cache: Client): Client {
+  const { replicas } = stateOf(cache, 'the test').entries.client.store as RedisStore
+  for (const { deps } of [replicas, ...replicas.all]) Object.assign(deps, { isVisitor: true })
+  return cache
 }
 
 function open(options: DistributedCacheOptions): DistributedCache<unknown> {

@@ -77,7 +77,7 @@ export function onStandalone(layout: Layout, test: (setup: Standalone) => Promis
       second: second!,
       third: third!,
       open: (name = 'other') => testbed.client(name, settings).cache,
-      openOnly: ({ id }) => testbed.client(`only ${id}`, {}, { nodes: [id] }).cache,
+      openOnly: ({ id }) => testbed.client(`only ${id}`, {}, { nodes: [id], isVisitor: true }).cache,
       repair: () => repair(testbed.client('repair', settings).set),
       async keepBusy(busy, ms) {
         const end = testbed.time.now + ms

@@ -7,6 +7,7 @@ import { recordEvents } from '#kit/simulated/events.js'
 import { PubSubServer } from '#kit/simulated/pub-sub.js'
 import { inScenario, ONE_SERVER, type Scenario, TWO_REPLICAS } from '#kit/simulated/scenario.js'
 import { inVirtualTime } from '#kit/simulated/virtual-time.js'
+import { repair } from '../../../../packages/distributed/src/redis/replicas/repair/repair.js'
 
 const NEAR = { nearCache: { ttl: '1h' } }
 const LISTENERS = 'mtaio#//listeners'
@@ -242,6 +243,8 @@ describe('with tracking, a near cache', () => {
       const client = testbed.client('reader', NEAR)
       await client.cache.start()
       client.set.removeNode('n3:1')
+      await repair(client.set)
+      await client.cache.get('key')
       await testbed.sleep(1000)
       expect(testbed.nodes.map(({ pushConnections }) => pushConnections.size)).toEqual([1, 1, 0])
     }))

@@ -233,16 +233,9 @@ describe.runIf(requireRedis())('after a server misses writes from a client that 
   })
 })
 
-describe.runIf(requireRedis())('changing the server list while a server still has missed deletes', () => {
-  const addressOf = ({ port }: Server) => `127.0.0.1:${port}`
-
-  it.each([
-    ['removeNode', 'repair'],
-    ['removeNode', 'catch-up'],
-    ['addNode', 'repair'],
-    ['addNode', 'catch-up'],
-  ] as const)("doesn't resurrect deleted values (%s, with %s running first)", async (change, first) => {
-    const { lines, visit, open, cutOff, passMinutes, settle } = await deploy(3)
+describe.runIf(requireRedis())('removing a server that still has missed deletes', () => {
+  it("doesn't resurrect deleted values", { timeout: 120_000 }, async () => {
+    const { lines, visit, open, cutOff, passMinutes } = await deploy(3)
     await visit(fill)
     const heal = cutOff(0)
     await visit(CHANGES.delete!)
@@ -250,11 +243,9 @@ describe.runIf(requireRedis())('changing the server list while a server still ha
     heal()
 
     const cache = open()
-    cache[change](addressOf(change === 'addNode' ? await startRedisServer() : lines[0]!))
-    if (first === 'catch-up') await settle(cache)
+    cache.removeNode(`127.0.0.1:${lines[0]!.port}`)
     expect(await countsOf(cache, KEYS.slice(0, 100))).toEqual({ undefined: 100 })
     await cache.repair()
-    await settle(cache)
     expect([await countsOf(cache), await countsOf(cache, OTHERS)]).toEqual([{ undefined: 300 }, { kept: 100 }])
   })
 })

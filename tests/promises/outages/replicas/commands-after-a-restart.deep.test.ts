@@ -9,7 +9,6 @@ import { FaultProxy } from '#kit/faults/fault-proxy.js'
 import { requireRedis } from '#kit/servers/redis-server.js'
 import { command } from '#kit/servers/redis-topologies.js'
 import { startRestartable } from '#kit/servers/restartable-server.js'
-import { nodeListKeyOf } from '../../../../packages/distributed/src/redis/format/keys.js'
 import { Placement } from '../../../../packages/distributed/src/redis/replicas/placement.js'
 
 type Address = { readonly port: number }
@@ -101,9 +100,6 @@ describe.runIf(requireRedis())('a server that has restarted empty', () => {
     await spare.restart()
     await cache.repair()
     await cache.close()
-    expect(await doctor(servers)).toBe('ok')
-    // The server list expires soon after the last client disconnects.
-    await command(spare, 'DEL', nodeListKeyOf('mtaio'))
     expect(await doctor(servers)).toBe('ok')
   })
 })

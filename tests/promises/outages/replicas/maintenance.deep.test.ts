@@ -3,9 +3,11 @@
  * reappears.
  */
 
+import { setTimeout } from 'node:timers/promises'
 import { ManualClock } from '@mtaio/core/testing'
 import { describe, expect, it, vi } from 'vitest'
 import { logCommands } from '#kit/clients/command-log.js'
+import { DeployTraffic } from '#kit/clients/deploy-traffic.js'
 import { FaultProxy } from '#kit/faults/fault-proxy.js'
 import {
   closeAfterTest,
@@ -16,6 +18,7 @@ import {
 } from '#kit/servers/redis-server.js'
 import { command } from '#kit/servers/redis-topologies.js'
 import { startNodes } from '#kit/servers/started-nodes.js'
+import { recordEvents } from '#kit/simulated/events.js'
 import { connectionOf } from '../../../../packages/distributed/src/cli/connection.js'
 import { checkRedis } from '../../../../packages/distributed/src/cli/doctor/redis.js'
 import { DistributedCache, type DistributedCacheOptions } from '../../../../packages/distributed/src/index.js'
@@ -213,37 +216,46 @@ describe.runIf(requireRedis())('mtaio doctor', () => {
 })
 
 describe.runIf(requireRedis())('changing the server list', () => {
-  it.each([2, 1])(
-    "doesn't resurrect deleted entries if repair() runs after tombstones expire (replicationFactor %i)",
-    async (replicationFactor) => {
+  it.each([
+    ['adding', [0, 1], [0, 1, 2]],
+    ['removing', [0, 1, 2], [0, 1]],
+  ])(
+    "keeps its promises while following the manual's steps for %s a server",
+    { timeout: 240_000 },
+    async (_, from, to) => {
       const servers = await startServers(3)
-      await job(servers.slice(0, 2), fill, { replicationFactor })
-      // The entries have to be older than 25 seconds.
-      const clock = new ManualClock()
-      const cache = open(servers, { replicationFactor, clock })
-      await remove(cache)
-      const sessions = replicationFactor === 1 ? (await count(cache)).sessions : 300
+      const [before, after] = [from, to].map((list) => list.map((index) => servers[index]!))
+      const traffic = new DeployTraffic()
+      const [old, updated] = [open(before!), open(after!)]
+      await traffic.begin(old)
+      let clients = [old, updated]
+      let isOver = false
+      const keepCalling = async (): Promise<void> => {
+        for (; !isOver; await setTimeout(200)) await traffic.round(clients)
+      }
+      const deploy = async (): Promise<void> => {
+        await updated.start()
+        await vi.waitUntil(() => traffic.rounds > 20, SOON)
+        clients = [updated, open(after!)]
+        await job(after!, repair)
+      }
+      await Promise.all([keepCalling(), deploy().finally(() => (isOver = true))])
+      await Promise.all([old, ...clients].map((cache) => cache.close()))
       await passMinutes(servers)
-      clock.advance(30_000)
-      const ticking = setInterval(() => clock.advance(10), 10)
-      await cache.repair().finally(() => clearInterval(ticking))
-      expect(await job(servers, count, { replicationFactor })).toEqual({ sessions, deleted: 0 })
+      await Promise.all(
+        servers.filter((server) => server === servers[0] || !after!.includes(server)).map(({ stop }) => stop()),
+      )
+      await job(after!, (cache) => traffic.end(cache))
     },
   )
 
-  it.each([
-    ['adding', 2, 3],
-    ['removing', 3, 2],
-  ])('preserves deletes by clients with the old list if repair() runs promptly: %s a server', async (_, from, to) => {
+  it('places keys alike in a client that knows the servers by other addresses, and reports that', async () => {
     const servers = await startServers(3)
-    const [before, after] = [servers.slice(0, from), servers.slice(0, to)]
-    await job(before, fill)
-    await job(after, count)
-    await job(before, remove)
-    await job(after, repair)
-    await passMinutes(servers)
-    await servers[0]!.stop()
-    expect(await job(after, count)).toEqual(INTACT)
+    await job(servers, (cache) => fill(cache).then(() => repair(cache)))
+    const aliased = open(await Promise.all(servers.map(({ port }) => FaultProxy.open(port))))
+    const { codes } = recordEvents(aliased)
+    await remove(aliased)
+    expect([await count(aliased), await job(servers, count), codes]).toEqual([INTACT, INTACT, ['OTHER_NODES']])
   })
 
   it("loses no data if a replacement server reuses the dead server's ID", async () => {

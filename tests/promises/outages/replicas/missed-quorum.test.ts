@@ -1,6 +1,6 @@
 import { CacheQuorumError } from '@mtaio/exceptions'
 import { expect, it } from 'vitest'
-import { openCache } from '#kit/clients/open-cache.js'
+import { asVisitor, openCache } from '#kit/clients/open-cache.js'
 import { FaultProxy } from '#kit/faults/fault-proxy.js'
 import { startNodes } from '#kit/servers/started-nodes.js'
 
@@ -24,7 +24,7 @@ it('an invalidation that misses its quorum is queued for retry only on the serve
   line.end(cut)
 
   await expect.poll(queued, { timeout: 20_000 }).toEqual([0, 0])
-  const other = openCache([second], { operationTimeout: 20 })
+  const other = asVisitor(openCache([second], { operationTimeout: 20 }))
   other.on('error', () => {})
   expect([await other.get('user'), await other.get('bystander')]).toEqual([undefined, 'old'])
 })

@@ -1,34 +1,200 @@
-/** Entries stay readable, and deleted ones stay deleted, while servers are added and removed. */
-import { expect, it } from 'vitest'
+/** While a deploy changes the server list, no read is stale, each race has one winner, and no session is lost. */
+import { describe, expect, it } from 'vitest'
+import { type DeployClient, DeployTraffic } from '#kit/clients/deploy-traffic.js'
 import { openCacheWithFixedIds } from '#kit/clients/open-cache.js'
 import { startNodes } from '#kit/servers/started-nodes.js'
 import { ALL_BYSTANDERS, countBystanders } from '#kit/simulated/bystanders.js'
-import { delayCommands, recordCommands } from '#kit/simulated/commands.js'
+import { recordCommands } from '#kit/simulated/commands.js'
 import { recordEvents } from '#kit/simulated/events.js'
-import { entriesOn, KEY_READS, manyEntries, onStandalone, recordOn } from '#kit/simulated/standalone.js'
-import { inVirtualTime } from '#kit/simulated/virtual-time.js'
+import { entriesOn, manyEntries, notesOn, onStandalone, recordOn } from '#kit/simulated/standalone.js'
+import { inVirtualTime, type Testbed } from '#kit/simulated/virtual-time.js'
 import { repair } from '../../../../packages/distributed/src/redis/replicas/repair/repair.js'
 
-it.each([1, 2])(
-  'addNode, removeNode, and repair() replace a server with a replicationFactor of %i',
-  async (replicationFactor) => {
-    const nodes = await startNodes(3)
-    const [oldest, , added] = nodes.map(({ port }, i) => ({ id: `server${i}`, host: '127.0.0.1', port }))
-    const cache = openCacheWithFixedIds(nodes.slice(0, 2), { replicationFactor, operationTimeout: 60 })
-    recordEvents(cache)
-    const entries = manyEntries(30)
-    await cache.start()
-    await cache.setMany(entries)
+/** The numbers of the servers, and the `replicationFactor` unless it's the default. */
+type List = readonly [servers: string, replicationFactor?: number]
 
-    cache.addNode(added!)
-    cache.removeNode(oldest!)
-    expect(cache.nodes).toEqual(['server1', 'server2'])
-    expect(await cache.getMany([...manyEntries(10).keys()])).toEqual(manyEntries(10))
-    expect(await cache.repair()).toMatchObject({ compared: 30 })
-    await nodes[0]!.stop()
-    expect(await cache.getMany([...entries.keys()])).toEqual(entries)
-  },
+const idsOf = ([servers]: List): string[] => [...servers].map((number) => `n${number}:1`)
+
+function start(testbed: Testbed, list: List) {
+  const [, replicationFactor] = list
+  const settings = { defaultTtl: '1d', ...(replicationFactor && { replicationFactor }) }
+  const client = testbed.client('client', settings, { nodes: idsOf(list) })
+  return { ...client, usedIds: () => client.set.all.map(({ id }) => id) }
+}
+
+async function runFor(testbed: Testbed, traffic: DeployTraffic, caches: DeployClient[], seconds: number, pause = 900) {
+  for (const end = testbed.time.now + seconds * 1000; testbed.time.now < end; await testbed.sleep(pause))
+    await traffic.round(caches)
+}
+
+describe.each<[string, List, List]>([
+  ['adds a server', ['12'], ['123']],
+  ['adds two servers', ['12'], ['1234']],
+  ['adds a second server', ['1'], ['12']],
+  ['adds a server without replication', ['12', 1], ['123', 1]],
+  ['removes a server', ['123'], ['12']],
+  ['removes one of two servers', ['12'], ['2']],
+  ['replaces a server', ['123'], ['124']],
+  ['replaces one of two servers', ['12'], ['13']],
+  ['raises the replication factor', ['123', 1], ['123', 2]],
+  ['lowers the replication factor', ['123', 3], ['123', 2]],
+])('a deploy that %s', (_, before, after) => {
+  it('keeps its promises while both lists are in use, and then switches by itself', () =>
+    inVirtualTime({ servers: 4 }, async (testbed) => {
+      const traffic = new DeployTraffic()
+      const old = start(testbed, before)
+      await traffic.begin(old.cache)
+      const fleet = [start(testbed, after), start(testbed, after)]
+      const caches = fleet.map(({ cache }) => cache)
+      await runFor(testbed, traffic, [old.cache, ...caches], 10, 300)
+      await runFor(testbed, traffic, [old.cache, ...caches], 120, 8000)
+      await old.cache.close()
+      const isOver = (): boolean => {
+        const { set, usedIds } = fleet[0]!
+        const hasFactor = set.deps.quorums.replicationFactor === set.wantedFactor
+        return hasFactor && usedIds().join() === idsOf(after).join() && set.notes.restarts.length === 0
+      }
+      for (let seconds = 0; seconds < 150 && !isOver(); seconds += 3) await runFor(testbed, traffic, caches, 3, 2900)
+      expect(isOver()).toBe(true)
+      await runFor(testbed, traffic, caches, 3)
+      await testbed.sleep(600_000)
+      await traffic.end(start(testbed, after).cache)
+    }))
+})
+
+it("reordering the servers isn't a change", () =>
+  inVirtualTime({ servers: 3 }, async (testbed) => {
+    const traffic = new DeployTraffic()
+    const caches = [start(testbed, ['123']).cache, start(testbed, ['312']).cache]
+    const { errors } = recordEvents(caches[1]!)
+    await traffic.begin(caches[0]!)
+    await runFor(testbed, traffic, caches, 3)
+    expect([traffic.rejections, errors]).toEqual([0, []])
+  }))
+
+it.each<[string, List, List]>([
+  ['an added server', ['12'], ['123']],
+  ['a removed server', ['123'], ['12']],
+])("rolling back %s doesn't revive its old copies, even if every process exits after one round", (_, before, after) =>
+  inVirtualTime({ servers: 3 }, async (testbed) => {
+    const traffic = new DeployTraffic()
+    const job = async (list: List, work: (cache: DeployClient) => Promise<unknown>): Promise<string[]> => {
+      const { cache, process, usedIds } = start(testbed, list)
+      await work(cache)
+      await testbed.sleep(50)
+      process.die()
+      await testbed.sleep(400_000)
+      return usedIds()
+    }
+    await job(before, (cache) => traffic.begin(cache))
+    for (const list of [after, before]) {
+      for (let jobs = 0; jobs < 5; jobs++) await job(list, (cache) => traffic.round([cache]))
+      expect(await job(list, (cache) => traffic.end(cache))).toEqual(idsOf(list))
+    }
+  }),
 )
+
+it('a server that restarted while it was the only one keeps its entries when it gets a replica again', () =>
+  onStandalone({ servers: 2 }, async ({ testbed, cache, first, open, repair }) => {
+    await cache.close()
+    const alone = testbed.client('alone', {}, { nodes: [first.id] }).cache
+    await alone.start()
+    await alone.close()
+    first.takeSnapshot()
+    first.restartFromSnapshot()
+    await repair()
+    first.goDown()
+    expect(await open().get('key')).toBe('old')
+  }))
+
+it('start() waits for the removal of a server that the client lacks, while other calls reject', () =>
+  onStandalone({ servers: 3 }, async ({ testbed, client }) => {
+    const { cache } = start(testbed, ['12'])
+    const { codes } = recordEvents(cache)
+    await expect(cache.get('key')).rejects.toMatchObject({ code: 'UNCONFIRMED' })
+    expect(await cache.getOrSet('key', () => 'loaded')).toBe('loaded')
+    await cache.start()
+    await cache.set('key', 'new')
+    expect([await client.cache.get('key'), codes[0]]).toEqual(['new', 'OTHER_NODES'])
+  }))
+
+it('a client that lacks all the replicas of some keys is refused, and changes nothing', () =>
+  onStandalone({ servers: 3 }, async ({ testbed, client, keepBusy }) => {
+    const { cache } = start(testbed, ['1'])
+    await expect(cache.start()).rejects.toMatchObject({ name: 'CacheConfigError', code: 'OTHER_NODES' })
+    await Promise.all([keepBusy(cache, 10_000), keepBusy(client.cache, 10_000)])
+    expect(client.set.all).toHaveLength(3)
+  }))
+
+it("a server isn't removed while the remaining one has missed a delete", () =>
+  onStandalone({ servers: 2 }, async ({ testbed, cache, first, open, keepBusy }) => {
+    first.goDown()
+    await cache.delete('key')
+    await cache.close()
+    first.comeBack()
+    await testbed.sleep(600_000)
+    await keepBusy(open(), 10)
+    const alone = testbed.client('alone', {}, { nodes: [first.id] }).cache
+    await Promise.all([alone.start(), keepBusy(open(), 10_000)])
+    expect([await alone.get('key'), notesOn(first)]).toEqual([undefined, []])
+    await keepBusy(alone, 100)
+  }))
+
+it("a steady cache doesn't write its list again, and reads it only with the notes", () =>
+  onStandalone({ servers: 2 }, async ({ cache, first, keepBusy }) => {
+    const commands = recordCommands(first, /\{notes\}servers/)
+    await keepBusy(cache, 20_000)
+    expect(commands.length).toBeGreaterThan(10)
+    expect(commands.filter((command) => !/^MGET.*stand-in/.test(String(command)))).toEqual([])
+  }))
+
+describe('repair()', () => {
+  it.each([1, 2])('completes addNode and removeNode with a replicationFactor of %i', (replicationFactor) =>
+    inVirtualTime({ servers: 3 }, async (testbed) => {
+      const { cache, set, usedIds } = start(testbed, ['12', replicationFactor])
+      const entries = manyEntries(30)
+      await cache.setMany(entries)
+      set.addNode({ id: 'n3:1', host: 'n3', port: 1 })
+      set.removeNode('n1:1')
+      expect(await cache.getMany(entries.keys())).toEqual(entries)
+      await repair(set)
+      testbed.node('n1:1').goDown()
+      expect([usedIds(), await cache.getMany(entries.keys())]).toEqual([['n2:1', 'n3:1'], entries])
+      expect(testbed.nodes.slice(1).flatMap(entriesOn)).toHaveLength(30 * replicationFactor)
+    }),
+  )
+
+  it('restores the second copies after a dead server is removed', () =>
+    onStandalone({ servers: 3, losesBystanders: 'they are counted here' }, async (setup) => {
+      const { client, first, third, openOnly } = setup
+      first.goDown()
+      client.set.removeNode(first.id)
+      await repair(client.set)
+      expect([recordOn(third), await countBystanders(openOnly(third))]).toEqual(['old', ALL_BYSTANDERS])
+    }))
+
+  it('rejects while a client with the old list is active', () =>
+    inVirtualTime({ servers: 3 }, async (testbed) => {
+      const traffic = new DeployTraffic()
+      const { cache } = start(testbed, ['12'])
+      await traffic.begin(cache)
+      const repairing = expect(repair(start(testbed, ['123']).set)).rejects.toMatchObject({ code: 'OTHER_NODES' })
+      await Promise.all([repairing, runFor(testbed, traffic, [cache], 70, 10_000)])
+      expect([traffic.rejections, testbed.node('n3:1').engine.keys()]).toEqual([
+        0,
+        expect.not.arrayContaining(['mtaio#//space']),
+      ])
+    }))
+
+  it('rejects if an added server is down, and leaves the entries where they are', () =>
+    inVirtualTime({ servers: 3 }, async (testbed) => {
+      await start(testbed, ['12', 1]).cache.setMany(manyEntries(30))
+      testbed.node('n3:1').goDown()
+      const { cache, set } = start(testbed, ['123', 1])
+      await expect(repair(set)).rejects.toThrow('repair() could not finish')
+      expect(await cache.getMany(manyEntries(30).keys())).toEqual(manyEntries(30))
+    }))
+})
 
 it('addNode and removeNode reject a duplicate, an unknown server, and a list that would be too short', async () => {
   const nodes = await startNodes(3)
@@ -37,124 +203,7 @@ it('addNode and removeNode reject a duplicate, an unknown server, and a list tha
   expect(() => cache.addNode(used!)).toThrow('server0 is already a node')
   expect(() => cache.removeNode(unused!)).toThrow('server2 is not a node')
   expect(() => cache.removeNode(used!)).toThrow('too few servers would remain for a replicationFactor of 2')
-  expect(cache.nodes).toEqual(['server0', 'server1'])
+  cache.addNode(unused!)
+  cache.removeNode(used!)
+  expect(cache.nodes).toEqual(['server1', 'server2'])
 })
-
-it('reads copy entries from a removed server for five minutes, and then stop using it', () =>
-  onStandalone({ servers: 2, replicationFactor: 1 }, async ({ testbed, client, cache, first }) => {
-    await cache.set('{key}unread', 'value')
-    client.set.removeNode(first.id)
-    expect(await cache.get('key')).toBe('old')
-    await testbed.sleep(301_000)
-    const commands = recordCommands(first)
-    expect([await cache.get('key'), await cache.get('{key}unread'), commands]).toEqual(['old', undefined, []])
-  }))
-
-it("a short-lived value doesn't uncover the older one on a removed server", () =>
-  onStandalone({ servers: 2, replicationFactor: 1 }, async ({ testbed, client, cache, first }) => {
-    client.set.removeNode(first.id)
-    await cache.set('key', 'new', '1s')
-    await testbed.sleep(200_000)
-    expect(await cache.get('key')).toBeUndefined()
-  }))
-
-it('a read waits for a slow new owner, and deletes the older value from the removed server', () =>
-  onStandalone({ servers: 2, replicationFactor: 1 }, async ({ testbed, client, cache, first, second }) => {
-    client.set.removeNode(first.id)
-    await cache.set('key', 'new')
-    delayCommands(second, KEY_READS, 200)
-    expect(await cache.get('key')).toBe('new')
-    await testbed.sleep(100)
-    expect(recordOn(first)).toBe('<none>')
-  }))
-
-it('repair() restores the second copies after a dead server is removed', () =>
-  onStandalone({ servers: 3 }, async ({ client, first, third, openOnly }) => {
-    first.goDown()
-    client.set.removeNode(first.id)
-    await repair(client.set)
-    expect(recordOn(third)).toBe('old')
-    expect(await countBystanders(openOnly(third))).toEqual(ALL_BYSTANDERS)
-  }))
-
-it('repair() in a client with a longer list moves the entries that another client placed', () =>
-  inVirtualTime({ servers: 3 }, async (testbed) => {
-    const settings = { replicationFactor: 1 }
-    const entries = manyEntries(20)
-    await testbed.client('old', settings, { nodes: ['n1:1', 'n2:1'] }).cache.setMany(entries)
-    await testbed.sleep(60_000)
-    const { set, cache } = testbed.client('new', settings)
-    const { removed } = await repair(set)
-    expect(await cache.getMany([...entries.keys()])).toEqual(entries)
-    expect([entriesOn(testbed.node('n3:1')).length, testbed.nodes.flatMap(entriesOn).length]).toEqual([removed, 20])
-  }))
-
-it("removing a server that missed a delete doesn't resurrect the value", () =>
-  onStandalone({ servers: 3 }, async ({ testbed, cache, first, second }) => {
-    first.goDown()
-    await cache.delete('key')
-    await cache.close()
-    first.comeBack()
-    second.execute(['DEL', 'mtaio:key'])
-    const admin = testbed.client('admin')
-    admin.set.removeNode(first.id)
-    await repair(admin.set)
-    expect([await admin.cache.get('key'), await countBystanders(admin.cache)]).toEqual([undefined, ALL_BYSTANDERS])
-  }))
-
-it("a client reports another client's list once, for as long as that client keeps running", () =>
-  onStandalone({ servers: 3 }, async ({ testbed, cache, events, first, keepBusy }) => {
-    for (let minutes = 0; minutes < 4; minutes++) {
-      await testbed.sleep(61_000)
-      await keepBusy(cache, 100)
-      expect(first.execute(['PTTL', 'mtaio#//nodes'])).toBeGreaterThan(140_000)
-    }
-    const other = testbed.client('other', {}, { nodes: ['n1:1', 'n2:1'] }).cache
-    const { errors } = recordEvents(other)
-    await keepBusy(other, 100)
-    expect(errors).toMatchObject([
-      {
-        code: 'OTHER_NODES',
-        message: expect.stringContaining('nodes n1:1, n2:1, n3:1, but this client uses n1:1, n2:1,'),
-      },
-    ])
-    expect(events.errors).toEqual([])
-  }))
-
-it.each<[string, string[]]>([
-  ['alias:1', []],
-  ['n1:1 n2:1', ['OTHER_NODES']],
-])("a client of one server that finds the list '%s' reports %j", (list, expected) =>
-  onStandalone({ servers: 1 }, async ({ first, open, keepBusy }) => {
-    first.execute(['SET', 'mtaio#//nodes', list])
-    const other = open()
-    const { codes } = recordEvents(other)
-    await keepBusy(other, 100)
-    expect(codes).toEqual(expected)
-  }),
-)
-
-it('repair() keeps both copies and rejects while a distant replica lags, and succeeds once the writes pause', () =>
-  onStandalone({ servers: 3, readQuorum: 2 }, async ({ testbed, first, second, third }) => {
-    const settings = { readQuorum: 2, defaultTtl: '1d' }
-    const before = testbed.client('before', settings, { nodes: [first.id, second.id] })
-    await before.cache.setMany(manyEntries(100))
-    await before.cache.close()
-    await testbed.sleep(6000)
-    delayCommands(second, () => true, 70)
-    const [writer, operator] = [testbed.client('writer', settings), testbed.client('operator', settings)]
-    let isWriting = true
-    const keepWriting = async () => {
-      for (; isWriting; await testbed.sleep(100)) writer.cache.set('{key}traffic', 'value').catch(() => undefined)
-    }
-    const writing = keepWriting()
-    await testbed.sleep(2000)
-    const copies = () => [first, second, third].flatMap(entriesOn).length
-
-    await expect(repair(operator.set)).rejects.toMatchObject({ code: 'CATCHING_UP' })
-    expect(copies()).toBe(200)
-    isWriting = false
-    await writing
-    await repair(operator.set)
-    expect([copies(), await operator.cache.getMany(manyEntries(100).keys())]).toEqual([200, manyEntries(100)])
-  }))

@@ -5,6 +5,7 @@
 import { DistributedCache, type DistributedCacheOptions } from '@mtaio/distributed'
 import { describe, expect, it, vi } from 'vitest'
 import { numbered, storeOf } from '#kit/clients/cache-files.js'
+import { asVisitor } from '#kit/clients/open-cache.js'
 import { FaultProxy } from '#kit/faults/fault-proxy.js'
 import { stall } from '#kit/faults/server-trouble.js'
 import { closeAfterTest, requireRedis, startRedisServer } from '#kit/servers/redis-server.js'
@@ -257,7 +258,9 @@ describe.runIf(requireRedis())('a retry queue overflow', { timeout: 240_000 }, (
     const kept = numbered('kept ', 20)
     await writer.setMany(kept.map((key) => [key, 1] as const))
     await outage(() => writer.deleteMany(FLOOD))
-    const alone = new DistributedCache<unknown>({ nodes: deployment.nodes.slice(0, 1), operationTimeout: 20 })
+    const alone = asVisitor(
+      new DistributedCache<unknown>({ nodes: deployment.nodes.slice(0, 1), operationTimeout: 20 }),
+    )
     closeAfterTest(() => alone.close())
     alone.on('error', () => undefined)
     expect([await countIn(alone, STORED), await countIn(alone.namespace('sessions'), USERS)]).toEqual([0, 20])

@@ -67,9 +67,8 @@ const WAITS = {
 
   async repair() {
     const [first, second] = url.split(',')
-    const cache = new DistributedCache({ ...OPTIONS, nodes: [first] })
+    const cache = new DistributedCache({ ...OPTIONS, nodes: [first, second] })
     for (let key = 0; key < 20; key++) await cache.set(String(key), key)
-    await cache.addNode(second)
     const { compared } = await cache.repair()
     return compared
   },

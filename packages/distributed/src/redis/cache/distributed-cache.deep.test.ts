@@ -178,6 +178,7 @@ describe.runIf(requireRedis())('a cache on real servers', () => {
     await one.set('k', 1)
     await vi.waitFor(async () => expect(await redis.exists(`test${namespaces}#//nodes`)).toBe(1), 20_000)
     await two.set('k', 2)
+    expect(await one.get('k')).toBe(2)
     await vi.waitFor(() => expect(two.errors).toMatchObject([{ code: 'OTHER_NODES' }]), 20_000)
     expect(one.errors).toEqual([])
     const alike = open(server.port, { nodes: [`localhost:${server.port}`] })

@@ -1,7 +1,7 @@
 import { describe, expect, it, vi } from 'vitest'
 import { storeOf } from '#kit/clients/cache-files.js'
 import { logCommands } from '#kit/clients/command-log.js'
-import { openCacheWithFixedIds } from '#kit/clients/open-cache.js'
+import { asVisitor, openCacheWithFixedIds } from '#kit/clients/open-cache.js'
 import { FaultProxy, type LinkFault } from '#kit/faults/fault-proxy.js'
 import { requireRedis, startRedisServer } from '#kit/servers/redis-server.js'
 import { command } from '#kit/servers/redis-topologies.js'
@@ -144,7 +144,7 @@ describe.runIf(requireRedis())('a resync', () => {
       await resyncing
 
       // Read only the resynced server, because the other one would hide a stale copy.
-      const reader = open([target!])
+      const reader = asVisitor(open([target!]))
       expect(await reader.namespace('inner').get('raced')).toBe(expected)
       expect([...(await reader.getMany(unrelated)).values()]).toEqual(unrelated.map(() => VALUE))
     })

@@ -36,7 +36,7 @@ export async function fill(
 ): Promise<FillResult> {
   const { replicas, slowLoads, runningScans } = context
   if (found.startError !== undefined) throw found.startError
-  if (replicas.time.isInDoubt) await replicas.readiness.wait(call)
+  if (replicas.time.isInDoubt || !replicas.lists.isUsable) await replicas.readiness.wait(call)
   // The result to return if a concurrent write can't be ruled out. With `force: true`, the previous value must not
   // remain, and `'invalidated'` makes the caller delete it. `'changed'` would imply that it's already been replaced.
   const inDoubt = found.isForced ? 'invalidated' : 'changed'

@@ -21,9 +21,9 @@ export class RedisFeed implements ChangeFeed, SubscriptionEvents {
   async verify(isRoutine = false): Promise<Error | undefined> {
     const { replicas } = this
     const servers = replicas.all
-    // Poll for other clients' reports that a server has missed writes. Calls to the store normally trigger this poll,
-    // but there are none while the near cache serves every read.
-    if (replicas.readiness.isReady) replicas.notes.refresh()
+    // Poll for other clients' reports that a server has missed writes, and for the server list. Calls to the store
+    // normally trigger this poll, but there are none while the near cache serves every read.
+    if (replicas.readiness.isReady) replicas.lists.refresh()
     const before = this.#subscriptions
     this.#subscriptions = new Map(
       servers.map((each) => [each, before.get(each) ?? new Subscription(replicas, each, this)]),

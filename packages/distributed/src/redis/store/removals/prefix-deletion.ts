@@ -62,6 +62,7 @@ export async function deleteByPrefix(
       const names = [...new Set(keys.flatMap((key) => space.nameOf(key) ?? []))].filter((name) => !seen.has(name))
       // Deduplicating only pays off with multiple standalone servers, where the scan returns an entry once per replica.
       if (replicas.all.length > 1) for (const name of names) seen.add(name)
+      if (!replicas.lists.isUsable) await replicas.lists.whenUsable(nextStepOf(replicas, call).deadline)
       const step = nextStepOf(replicas, call)
       await Promise.all(names.map((name) => visit(name, () => remove(name, step))))
     }

@@ -64,7 +64,8 @@ export function queueForUnreachableOwners(
   const cutoff = new RetryCutoff(replicas)
   for (const replica of unreachable) {
     const send = async (): Promise<CacheError | undefined> => {
-      const [hadRecord, error] = await Promise.all([mayHaveRecord(replica, key), cutoff.deleteOn(replica, key)])
+      const hadRecord = await mayHaveRecord(replica, key)
+      const error = await cutoff.deleteOn(replica, key)
       // Repeat the deletion on the other replicas only if this one had a record. Otherwise, a replica that's out of
       // memory would gain a tombstone for every new key that it rejected.
       if (error !== undefined || !hadRecord) return error
@@ -116,7 +117,7 @@ export function queueTombstone(replicas: ReplicaSet, replica: Replica, key: stri
  * delivery can include a long scan, so the wait only times out if progress stops. Returns `undefined` if there's
  * nothing to wait for.
  */
-export function finishDeliveries({ withFormer, timers, deps }: ReplicaSet): Promise<unknown> | undefined {
+export function finishDeliveries({ all, timers, deps }: ReplicaSet): Promise<unknown> | undefined {
   const finish = async ({ retryQueue }: Replica): Promise<void> => {
     let seen: number | undefined
     while (retryQueue.isDelivering && retryQueue.progress !== seen) {
@@ -124,7 +125,7 @@ export function finishDeliveries({ withFormer, timers, deps }: ReplicaSet): Prom
       await timers.until(deps.clock.now() + CLOSING_PATIENCE, retryQueue.flush(), undefined)
     }
   }
-  const receiving = withFormer.filter(({ isUp, retryQueue }) => isUp && retryQueue.isDelivering)
+  const receiving = all.filter(({ isUp, retryQueue }) => isUp && retryQueue.isDelivering)
   return receiving.length === 0 ? undefined : Promise.all(receiving.map(finish))
 }
 

@@ -1,0 +1,319 @@
+/**
+ * Reads the *stored list* (`../format/server-list.ts`), places keys by it, and holds up calls while this client can't.
+ * `../store/server-list/list-changer.ts` writes it.
+ */
+import type { Clock } from '@mtaio/core'
+import { LONG_AGO } from '@mtaio/core/engine'
+import { CacheConfigError, type CacheError } from '@mtaio/exceptions'
+import { markRefused } from '../../store/outcome.js'
+import {
+  describeList,
+  isSameList,
+  LIST_LEASE,
+  type ListCopy,
+  LONG_LIST_LEASE,
+  outranks,
+  type ServerList,
+  STEP_PAUSE,
+  type StoredList,
+  storedListKeyOf,
+} from '../format/server-list.js'
+import type { ClusterClock } from '../per-server/clock/cluster-clock.js'
+import type { Timers } from '../per-server/clock/timers.js'
+import { readListCopy, wasUsedAlone } from '../per-server/documents/server-list.js'
+import type { Replica } from '../per-server/replica.js'
+import { isForbidden } from '../transport/errors.js'
+import { unconfirmedError } from './failures.js'
+
+/** The part of a `ReplicaSet` that is used here. */
+interface Servers {
+  readonly all: readonly Replica[]
+  readonly wanted: readonly Replica[]
+  readonly connected: readonly Replica[]
+  readonly wantedFactor: number
+  readonly notes: {
+    refresh(): void
+    pollNow(): Promise<void>
+    whenKnown(deadline: number): Promise<unknown> | undefined
+  }
+  readonly time: ClusterClock
+  readonly timers: Timers
+  readonly isClosed: boolean
+  readonly deps: {
+    readonly root: string
+    readonly clock: Required<Clock>
+    readonly isVisitor?: boolean | undefined
+    readonly events: { onError(error: CacheError): void }
+  }
+  place(servers: ReadonlyMap<string, Replica>, replicationFactor: number): void
+}
+
+/** What this client knows of one server's copy. */
+interface Reading {
+  stored?: StoredList | undefined
+  /** The server's ID in the list. It's remembered even if the server loses its copy. */
+  self?: string | undefined
+  /** When the last successful read began, in ms of `ClusterClock.elapsed`. */
+  at: number
+  running?: Promise<void> | undefined
+  /** Whether the server has no copy, and shows signs of having been a cache's only server. */
+  wasAlone?: boolean
+}
+
+/** A client without a poll for notes rereads the list after this fraction of its lease. */
+const REREAD_AFTER = 0.75
+/** How often a waiting call checks whether it can proceed, in ms. */
+const CHECK_EVERY = 50
+
+export class ListFollower {
+  /** The latest state that any server has shown, or that this client is storing. */
+  stored: StoredList | undefined
+  /** Called when there may be something to store. */
+  onChange: (() => void) | undefined
+  readonly #readings = new WeakMap<Replica, Reading>()
+  /** Until then, calls need no checks. In ms of `ClusterClock.elapsed`. */
+  #usableUntil = LONG_AGO
+  #isInUse = false
+  /** Whether this client knows every listed server. */
+  #isPlaced = true
+  /** The poll that tells this client about the resync after a step. */
+  #polling: Promise<void> | undefined
+  /** The last difference that was reported, so that it isn't reported again. */
+  #reported: string | undefined
+
+  constructor(private readonly replicas: Servers) {}
+
+  /** This client's own list, with each server under its listed ID. */
+  get wanted(): ServerList {
+    const { wanted, wantedFactor } = this.replicas
+    return { ids: wanted.map((server) => this.idOf(server)).sort(), replicationFactor: wantedFactor }
+  }
+
+  /** Whether calls can proceed without `whenUsable`. */
+  get isUsable(): boolean {
+    if (this.replicas.time.elapsed() < this.#usableUntil) return true
+    this.refresh()
+    return this.#isInUse && this.#outdated.length === 0 && this.#polling === undefined && this.#isOpen
+  }
+
+  /** Returns the ID that the stored list has for a server, or else the server's own. */
+  idOf(server: Replica): string {
+    const listed = [...(this.stored?.list.ids ?? []), ...(this.stored?.next?.list.ids ?? [])]
+    const { self } = this.#readingOf(server)
+    const isAlias = self !== undefined && listed.includes(self) && !listed.includes(server.id)
+    return isAlias && !this.replicas.connected.some(({ id }) => id === self) ? self : server.id
+  }
+
+  /** Returns those of a list's servers that this client knows, by their listed IDs. */
+  serversOf({ ids }: ServerList): Map<string, Replica> {
+    const known = this.replicas.connected.map((server) => [this.idOf(server), server] as const)
+    return new Map(known.filter(([id]) => ids.includes(id)))
+  }
+
+  hasRead(server: Replica): boolean {
+    return this.#readingOf(server).at > LONG_AGO
+  }
+
+  /** Whether the server has answered, and didn't have the latest state. */
+  isBehind(server: Replica): boolean {
+    return this.hasRead(server) && outranks(this.stored!, this.#readingOf(server).stored)
+  }
+
+  /** Reads a server's copy, in one command with this tick's other internal keys. Call it after its first response. */
+  read(server: Replica): Promise<void> {
+    const reading = this.#readingOf(server)
+    reading.running ??= this.#read(server, reading)
+    return reading.running
+  }
+
+  /** Like `read`, but does nothing if the server has answered before. */
+  async readOnce(server: Replica): Promise<undefined> {
+    if (!this.hasRead(server)) await this.read(server)
+  }
+
+  /** Starts the reads that are due. With several servers, the polls for notes include them. */
+  refresh(): void {
+    const { all, notes, time } = this.replicas
+    if (!this.#isInUse) return
+    if (all.length > 1) return notes.refresh()
+    const [server] = all
+    if (server!.isUp && time.elapsed() - this.#readingOf(server!).at >= REREAD_AFTER * this.#lease)
+      void this.read(server!)
+  }
+
+  /** Records what a server holds, and follows it if it's the latest state. */
+  learn(server: Replica, copy: ListCopy | undefined): void {
+    const reading = this.#readingOf(server)
+    reading.stored = copy?.stored
+    reading.self = copy?.self ?? reading.self
+    if (copy !== undefined && outranks(copy.stored, this.stored)) this.stored = copy.stored
+    this.follow()
+  }
+
+  /** Call this before a client's own list changes. If it has used one server, no list is stored yet. */
+  keepOwnList(): void {
+    if (this.#isInUse) this.stored ??= this.#firstList(this.wanted)
+  }
+
+  /** Places keys by the stored list. Call it again if this client's own list has changed. */
+  follow(): void {
+    const { time, deps, all: before } = this.replicas
+    this.#place()
+    const { all } = this.replicas
+    if (all !== before && this.#isInUse && all.length > 1) this.#pollNotes()
+    const readAt = Math.min(time.elapsed(), ...all.filter(({ isUp }) => isUp).map((each) => this.#readingOf(each).at))
+    const isSteady = this.#isInUse && this.#isPlaced && this.stored?.next === undefined && this.#polling === undefined
+    this.#usableUntil = isSteady ? readAt + REREAD_AFTER * this.#lease : LONG_AGO
+    if (!this.#isInUse || deps.isVisitor || this.stored === undefined) return
+    this.#reportDifference(this.stored.list)
+    this.onChange?.()
+  }
+
+  /**
+   * Waits until this client has a recent list that it can place keys by. Call it once the servers' time is known.
+   *
+   * @throws CacheConnectionError with the code `'UNCONFIRMED'` if that takes too long.
+   * @throws CacheConfigError if this client lacks so many servers that removing them would lose entries.
+   */
+  async whenUsable(deadline: number): Promise<void> {
+    const { replicas } = this
+    const { timers, deps } = replicas
+    await this.#awaitReads(deadline)
+    if (!this.#isInUse) this.#beginUse()
+    while (!this.#isOpen) {
+      const left = deadline - deps.clock.now()
+      // Pause even before a rejection, or a caller that retries immediately would starve the event loop.
+      await timers.pause(this.refusal === undefined ? Math.max(0, Math.min(CHECK_EVERY, left / 2)) : 0)
+      if (this.#isOpen) break
+      if (this.refusal !== undefined) throw markRefused(this.refusal)
+      if (left <= CHECK_EVERY || replicas.isClosed) throw this.#changingError()
+      this.refresh()
+      this.onChange?.()
+    }
+    if (this.#polling !== undefined) await timers.until((deps.clock.now() + deadline) / 2, this.#polling, undefined)
+  }
+
+  /** The error for a client that lacks too many listed servers to have them removed. */
+  get refusal(): CacheError | undefined {
+    const { wanted, deps } = this.replicas
+    // A server that hasn't answered may turn out to be listed under another ID.
+    if (this.#isPlaced || !wanted.every((server) => this.hasRead(server))) return undefined
+    const { list } = this.stored!
+    const known = this.serversOf(list).size
+    const most = Math.max(1, list.replicationFactor - 1)
+    if (known > 0 && list.ids.length - known <= most) return undefined
+    const text = `this cache uses the nodes ${describeList(list)}, and entries would be lost with only ${this.wanted.ids.join(', ')}: pass the whole list, or remove at most ${most} of them per deploy; to start a new cache on these servers, use another namespace than '${deps.root}'`
+    return new CacheConfigError(text, { code: 'OTHER_NODES' })
+  }
+
+  /** Whether the stored list lets this client make calls now. */
+  get #isOpen(): boolean {
+    const { time, deps } = this.replicas
+    const next = this.stored?.next
+    return deps.isVisitor === true || (this.#isPlaced && (next === undefined || time.now() < next.at - STEP_PAUSE))
+  }
+
+  get #lease(): number {
+    const { connected } = this.replicas
+    const isAlone = connected.length === 1 && this.stored?.wish === undefined && this.stored?.next === undefined
+    if (!isAlone) return LIST_LEASE
+    return connected[0]!.slotStrategy.kind === 'slotted' ? Number.POSITIVE_INFINITY : LONG_LIST_LEASE
+  }
+
+  /** The servers that may have announced a step without this client's knowledge. */
+  get #outdated(): Replica[] {
+    const { all, time } = this.replicas
+    return all.filter((server) => server.isUp && time.elapsed() - this.#readingOf(server).at > this.#lease)
+  }
+
+  /** Waits for outdated servers like a read waits for their notes: not for long if one hangs. */
+  async #awaitReads(deadline: number): Promise<void> {
+    const { all, notes, timers, deps } = this.replicas
+    if (this.#outdated.length === 0) return
+    if (all.length > 1) await notes.whenKnown(deadline)
+    else await timers.until((deps.clock.now() + deadline) / 2, this.read(all[0]!), undefined)
+  }
+
+  async #read(server: Replica, reading: Reading): Promise<void> {
+    const { time, wanted, wantedFactor } = this.replicas
+    const startedAt = time.elapsed()
+    const mayBeFirst = !this.hasRead(server) && wanted.length > 1
+    // A Redis Cluster is always a cache's only node.
+    const [copy, wasAlone] =
+      server.slotStrategy.kind === 'slotted'
+        ? []
+        : await Promise.all([readListCopy(server), mayBeFirst && wasUsedAlone(server, wantedFactor > 1)])
+    reading.running = undefined
+    if (copy instanceof Error && !isForbidden(copy)) return
+    reading.at = startedAt
+    reading.wasAlone ||= wasAlone === true
+    this.learn(server, copy instanceof Error ? undefined : copy)
+  }
+
+  /** Chooses the first list if no server has one. */
+  #beginUse(): void {
+    const { wanted, deps } = this.replicas
+    this.#isInUse = true
+    if (this.stored === undefined && wanted.length > 1 && !deps.isVisitor) {
+      const alone = wanted.filter((server) => this.#readingOf(server).wasAlone)
+      const list = alone.length === 1 ? { ids: [alone[0]!.id], replicationFactor: 1 } : this.wanted
+      this.stored = this.#firstList(list)
+    }
+    this.follow()
+  }
+
+  #firstList(list: ServerList): StoredList {
+    return { generation: 0, list, since: Math.floor(this.replicas.time.now()), wishedAt: 0 }
+  }
+
+  #place(): void {
+    const { replicas } = this
+    const list = this.stored?.list ?? this.wanted
+    const servers = this.serversOf(list)
+    this.#isPlaced = servers.size === list.ids.length
+    // The CLI treats every server as a replica. It only leaves out those that the cache has stopped updating.
+    if (replicas.deps.isVisitor) return this.#isPlaced ? replicas.place(servers, servers.size) : undefined
+    // A client that lacks a server queues its failed deletions for the servers that will remain.
+    if (servers.size > 0) replicas.place(servers, Math.min(list.replicationFactor, servers.size))
+  }
+
+  #pollNotes(): void {
+    const polling = this.replicas.notes.pollNow().then(() => {
+      if (this.#polling !== polling) return
+      this.#polling = undefined
+      this.follow()
+    })
+    this.#polling = polling
+  }
+
+  #reportDifference(list: ServerList): void {
+    const { all, wanted, deps } = this.replicas
+    const aliases = all.length === 1 ? [] : all.filter((server) => this.idOf(server) !== server.id)
+    if (aliases.length === 0 && isSameList(list, this.wanted)) return
+    const own = describeList({ ...this.wanted, ids: wanted.map(({ id }) => id) })
+    if (this.#reported === own) return
+    this.#reported = own
+    const advice =
+      aliases.length > 0
+        ? 'give each server the same address or `id` in every client, or they can read stale values after its outages'
+        : 'the cache follows once every client has the same list, so this is only expected during a deploy'
+    const text = `this cache uses the nodes ${describeList(list)}, but this client was given ${own}: ${advice}`
+    deps.events.onError(new CacheConfigError(text, { code: 'OTHER_NODES' }))
+  }
+
+  #changingError(): CacheError {
+    const { list, next } = this.stored!
+    if (next !== undefined)
+      return unconfirmedError(`the cache is switching to the nodes ${describeList(next.list)}: retry in a few seconds`)
+    const key = storedListKeyOf(this.replicas.deps.root)
+    return unconfirmedError(
+      `this cache uses the nodes ${describeList(list)} (see the key ${key}), and this client has to wait until those that it lacks are removed: if that takes over a minute, check that its own servers are up, and run repair() from a client with the whole list`,
+    )
+  }
+
+  #readingOf(server: Replica): Reading {
+    const reading = this.#readings.get(server) ?? { at: LONG_AGO }
+    this.#readings.set(server, reading)
+    return reading
+  }
+}

@@ -1,0 +1,54 @@
+/** Lets `repair()` and `start()` wait for a change of the stored list (`../../format/server-list.ts`). */
+import { CacheConfigError, type CacheError } from '@mtaio/exceptions'
+import { describeList, isSameList, STEP_NOTICE, wishTimeOf } from '../../format/server-list.js'
+import type { ReplicaSet } from '../replica-set.js'
+import { settleNotes } from './await-recovery.js'
+
+const CHECK_EVERY = 200
+/** How long a step may take once it's due, in ms. That includes a scan of each server's keys. */
+const STEP_TIME = STEP_NOTICE + 24_000
+
+/**
+ * Waits until this client can use the cache, even if servers that it lacks must be removed first.
+ *
+ * @param error - The error of an attempt with the usual timeout, which is thrown again if it has another cause.
+ */
+export async function awaitRemoval({ lists, deps }: ReplicaSet, error: CacheError): Promise<void> {
+  if (error.code !== 'UNCONFIRMED') throw error
+  await lists.whenUsable(deps.clock.now() + STEP_TIME)
+}
+
+/**
+ * Waits until the stored list is this client's own.
+ *
+ * @returns An error if a server isn't ready for the next step.
+ * @throws CacheConfigError if the list doesn't advance, as while other clients have another one.
+ */
+export async function awaitOwnList(replicas: ReplicaSet, signal?: AbortSignal): Promise<CacheError | undefined> {
+  const { lists, timers, deps } = replicas
+  let generation: number | undefined
+  let deadline = 0
+  while (lists.stored !== undefined && !isSameList(lists.stored.list, lists.wanted) && !deps.isVisitor) {
+    if (signal?.aborted) throw signal.reason
+    if (generation !== lists.stored.generation) {
+      generation = lists.stored.generation
+      // A server that's being removed may be down for good.
+      const isLeaving = replicas.all.some((server) => !replicas.wanted.includes(server) && !server.isUp)
+      const failure = isLeaving ? undefined : await settleNotes(replicas, signal)
+      if (failure !== undefined && replicas.wanted.some(({ id }) => id === failure.node)) return failure
+      deadline = deps.clock.now() + wishTimeOf(lists.stored.list) + STEP_TIME
+    }
+    const down = replicas.wanted.find(({ isUp }) => !isUp)
+    if (down !== undefined) return down.failure
+    if (deps.clock.now() > deadline || replicas.isClosed) {
+      const text = `repair() could not finish, because the cache still uses the nodes ${describeList(lists.stored.list)}: rerun it once every client has the same list, and the writes of high-latency clients have paused`
+      throw new CacheConfigError(text, { code: 'OTHER_NODES' })
+    }
+    await timers.pause(CHECK_EVERY)
+    lists.refresh()
+    lists.follow()
+    // A server that isn't listed yet gets no other commands that would show that it's down.
+    for (const server of replicas.wanted) if (!lists.hasRead(server)) replicas.readiness.checkIn(server)
+  }
+  return undefined
+}
