@@ -82,6 +82,20 @@ it("the Better Auth recipe treats an unconfirmed session as missing, but not a u
     await expect(storage.get('active-sessions-ada')).rejects.toMatchObject({ code: 'UNCONFIRMED' })
   }))
 
+it("a session isn't reported as missing while only an unreachable replica has its renewal", () =>
+  onStandalone({ servers: 2 }, async ({ cache, first, second, keepBusy }) => {
+    await sessionsOf(cache).set('id', 'value')
+    first.goDown()
+    await sessionsOf(cache).touch('id', '2d')
+    second.goDown()
+    first.comeBack()
+    await keepBusy(cache, 3000)
+    expect(await outcomesOf(cache, ['id'])).toEqual({ UNCONFIRMED: 1 })
+    second.comeBack()
+    await keepBusy(cache, 3000)
+    expect(await outcomesOf(cache, ['id'])).toEqual({ found: 1 })
+  }))
+
 it('sessions stay readable while a replica is down, or hangs for longer than the timeout', () =>
   onStandalone({ servers: 2, operationTimeout: 0.2 }, async ({ testbed, cache, first }) => {
     failOnlyAtDeadlines(testbed)
