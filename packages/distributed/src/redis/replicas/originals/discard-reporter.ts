@@ -1,11 +1,24 @@
 /** Emits an `'error'` event with the code `DISCARDED` when replicas give up entries that can't be reloaded. */
 import { LONG_AGO } from '@mtaio/core/engine'
-import { CacheConnectionError } from '@mtaio/exceptions'
+import { CacheConnectionError, type CacheError } from '@mtaio/exceptions'
 import { keptUntil } from '../../format/envelope.js'
 import type { KeySpace } from '../../format/keys.js'
+import type { ClusterClock } from '../../per-server/clock/cluster-clock.js'
 import type { RedisLookup } from '../../per-server/redis-lookup.js'
-import type { Replica } from '../../per-server/replica.js'
-import type { ReplicaSet } from '../replica-set.js'
+import type { Replica, ReplicaDependencies } from '../../per-server/replica.js'
+import type { NotePoller } from '../missed-write-notes/note-poller.js'
+import type { OriginalsFlags } from './flags.js'
+
+/** The part of a `ReplicaSet` that is used here. */
+interface Servers {
+  readonly all: readonly Replica[]
+  readonly notes: NotePoller
+  readonly time: ClusterClock
+  readonly originalsFlags: OriginalsFlags
+  readonly deps: Pick<ReplicaDependencies, 'clock' | 'quorums' | 'isVisitor'> & {
+    readonly events: { onError(error: CacheError): void }
+  }
+}
 
 /** The minimum interval between two events, in ms. One restart can discard millions of entries. */
 const REPORT_EVERY = 60_000
@@ -18,7 +31,7 @@ export class DiscardReporter {
   /** The servers that have restarted since then, and were seen to await a resync. */
   readonly #restarted = new Set<Replica>()
 
-  constructor(private readonly replicas: ReplicaSet) {
+  constructor(private readonly replicas: Servers) {
     replicas.notes.listeners.add(() => this.#checkRestarts())
   }
 
