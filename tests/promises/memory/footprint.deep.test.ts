@@ -84,7 +84,7 @@ const WRITES: [name: string, kinds: string[], write: Write][] = [
 ]
 
 /** The keys that belong to the cache or a namespace, rather than to a write. See `redis/format/keys.ts`. */
-const SHARED = ['space', 'spare', 'format', 'nodes', 'hits', 'latest', 'invalidated']
+const SHARED = ['space', 'spare', 'format', 'nodes', 'servers', 'hits', 'latest', 'invalidated']
 /** The entries' TTL of one minute, the five minutes for which invalidations are remembered, and a margin. */
 const MAX_TTL = 7 * 60_000
 

@@ -221,7 +221,7 @@ const histories = fc.array(
       weight: 1,
       arbitrary: scriptCallOf(
         fc
-          .constantFrom(0, Flag.RESTAMPS, Flag.REPLACES_ANYWAY, Flag.RESTAMPS | Flag.REPLACES_ANYWAY)
+          .constantFrom(0, Flag.KEEPS_OLDER, Flag.RESTAMPS, Flag.REPLACES_ANYWAY, Flag.RESTAMPS | Flag.REPLACES_ANYWAY)
           .map((flags) => [{ ...markerOperation(Opcode.checkRun, 'unused', NO_VERSION, GROUPS.plain!), flags }]),
       ),
     },

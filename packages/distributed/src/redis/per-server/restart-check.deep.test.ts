@@ -107,7 +107,7 @@ describe.runIf(requireRedis())('a client whose INFO is rejected', () => {
     const servers = await Promise.all([startRedisServer({ args }), startRedisServer({ args })])
     await expect(openCache(servers, { operationTimeout: 20 }).start()).rejects.toMatchObject({ code: 'NEEDS_INFO' })
     for (const [nodes, options] of [
-      [servers.slice(1), {}],
+      [servers.slice(1), { namespace: 'alone' }],
       [servers, { replicationFactor: 1 }],
     ] as const)
       expect(await openCache(nodes, { ...options, operationTimeout: 20 }).getOrSet('key', () => 1)).toBe(1)
