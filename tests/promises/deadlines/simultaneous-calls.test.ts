@@ -99,13 +99,13 @@ const CALLS: [name: string, prepare: Step, call: Step, growth: Growth, limits?: 
   ['getOrSet on a stale value', stale(STALE), load(STALE), FLAT],
   ['getOrSet with staleWhileRevalidate', stale(SWR), load(SWR), FLAT],
   ['getOrSet with refreshAhead', load(AHEAD), load(AHEAD), FLAT],
-  ['getOrSet with force', load(), load({ force: true }), FLAT, { runs: 4 }],
+  ['getOrSet with force', load(), load({ force: true }), FLAT, { runs: 16 }],
   ['getOrSet with a lease', nothing, load(LEASE), FLAT],
   ['getOrSet with a lease on a stale value', stale(STALE), load({ ...STALE, ...LEASE }), FLAT],
   ['getOrSet with a lease and force', load(), load({ ...LEASE, force: true }), [IN_TURN[0], FLAT[1]]],
   ['getOrSetMany', nothing, loadMany, FLAT],
   ['invalidate', find, (c) => memoized(c).invalidate('key'), RESENT, TAG_ON_REPLICAS],
-  ['refresh', find, (c) => memoized(c).refresh('key'), FLAT, { onReplicas: [RESENT[0], FLAT[1]], runs: 4 }],
+  ['refresh', find, (c) => memoized(c).refresh('key'), FLAT, { onReplicas: [RESENT[0], FLAT[1]], runs: 16 }],
   ['cachePut without its reader', find, put, RESENT, TAG_ON_REPLICAS],
   // A commit retries a limited number of times when it meets a newer version.
   ['a transaction that only writes', nothing, publish, [3.5, 2], { mayReject: 'CONFLICT' }],
@@ -153,11 +153,11 @@ function costOf(deployment: Deployment, prepare: Step, call: Step, clients: numb
   })
 }
 
-/** Like `costOf` for `FEW` clients, but averages runs with different seeds. */
-async function costAmongFew(deployment: Deployment, prepare: Step, call: Step, runs: number) {
+/** Like `costOf`, but averages runs with different seeds. */
+async function averageCostOf(deployment: Deployment, prepare: Step, call: Step, clients: number, runs: number) {
   const total = { commands: 0, bytes: 0, errors: [] as string[] }
   for (let seed = 1; seed <= runs; seed++) {
-    const { commands, bytes, errors } = await costOf(deployment, prepare, call, FEW, seed)
+    const { commands, bytes, errors } = await costOf(deployment, prepare, call, clients, seed)
     total.commands += commands
     total.bytes += bytes
     total.errors.push(...errors)
@@ -168,8 +168,8 @@ async function costAmongFew(deployment: Deployment, prepare: Step, call: Step, r
 describe.each([ONE_SERVER, ...deepRepeats(REDIS_CLUSTER, REPLICAS)])('simultaneous calls on $name', (deployment) => {
   it.each(CALLS)('%s', async (_, prepare, call, growth, { mayReject, onReplicas = growth, runs = 1 } = {}) => {
     const [commands, bytes] = deployment === REPLICAS ? onReplicas : growth
-    const few = await costAmongFew(deployment, prepare, call, runs)
-    const many = await costOf(deployment, prepare, call, MANY)
+    const few = await averageCostOf(deployment, prepare, call, FEW, runs)
+    const many = await averageCostOf(deployment, prepare, call, MANY, runs)
     expect([...few.errors, ...many.errors.filter((code) => code !== mayReject)]).toEqual([])
     expect(many.errors.length, 'rejected calls').toBeLessThanOrEqual(MANY / 3)
     expect(many.commands / few.commands, 'growth in commands').toBeLessThanOrEqual(commands)
