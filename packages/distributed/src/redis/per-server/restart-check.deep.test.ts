@@ -102,13 +102,26 @@ describe.runIf(requireRedis())('a client whose INFO is rejected', () => {
     expect(await sessionsOf(openCache(links, { operationTimeout: 20 })).get('ada')).toBe(1)
   })
 
+  it("isn't reported for a replica that hangs until the cache is closed", async () => {
+    const servers = await Promise.all([startRedisServer(), startRedisServer()])
+    servers[1].process.kill('SIGSTOP')
+    const cache = openCache(servers, { operationTimeout: 20 })
+    const errors: unknown[] = []
+    cache.on('error', (error) => errors.push(error))
+    await cache.start()
+    const { restartCheck } = (storeOf(cache) as RedisStore).replicas.byId(`127.0.0.1:${servers[1].port}`)!
+    const checked = restartCheck.run()
+    await cache.close()
+    expect([await checked, ...errors]).not.toContainEqual(expect.objectContaining({ code: 'NEEDS_INFO' }))
+  })
+
   it('works without replication', async () => {
     const args = [...IN_MEMORY, '--rename-command', 'INFO', '']
     const servers = await Promise.all([startRedisServer({ args }), startRedisServer({ args })])
     await expect(openCache(servers, { operationTimeout: 20 }).start()).rejects.toMatchObject({ code: 'NEEDS_INFO' })
     for (const [nodes, options] of [
-      [servers.slice(1), { namespace: 'alone' }],
-      [servers, { replicationFactor: 1 }],
+      [servers.slice(1), { namespace: 'single' }],
+      [servers, { namespace: 'sharded', replicationFactor: 1 }],
     ] as const)
       expect(await openCache(nodes, { ...options, operationTimeout: 20 }).getOrSet('key', () => 1)).toBe(1)
   })
