@@ -107,6 +107,42 @@ describe('HttpCacheStore, with undici and a real server', () => {
     },
   )
 
+  it.each(['X-Payment-Request-Id', 'X-Shipment-Trace-Id', 'X-Datadog-Org'])(
+    "caches a separate response for each %s, although its name looks like a tracer's",
+    async (name) => {
+      const { get, runs } = await open((request, response) => {
+        response.writeHead(200, cacheable).end(request.headers[name.toLowerCase()])
+      })
+      for (const id of ['1', '2', '1', '2']) {
+        expect((await get('/status', { headers: { [name]: id } })).text).toBe(id)
+      }
+      expect(runs()).toBe(2)
+    },
+  )
+
+  it.each([
+    ['request IDs', ['request-id', 'x-correlation-id', 'x-trace-id', 'client-request-id']],
+    ['AWS X-Ray', ['x-amzn-trace-id']],
+    ['Datadog', ['x-datadog-trace-id', 'x-datadog-parent-id', 'x-datadog-sampling-priority', 'x-datadog-tags']],
+    ['Dynatrace', ['x-dynatrace']],
+    ['Elastic APM', ['traceparent', 'elastic-apm-traceparent']],
+    ['Instana', ['x-instana-t', 'x-instana-s', 'x-instana-l']],
+    ['Jaeger', ['uber-trace-id']],
+    ['New Relic', ['newrelic', 'x-newrelic-transaction']],
+    ['OpenTracing', ['ot-tracer-traceid', 'ot-tracer-spanid', 'ot-tracer-sampled']],
+    ['SkyWalking', ['sw8']],
+    ['Zipkin', ['x-b3-traceid', 'x-b3-spanid', 'x-b3-parentspanid', 'x-b3-sampled']],
+  ])('reuses a response for requests that are traced with %s', async (_tracer, names) => {
+    const { get, runs } = await open((_request, response) => {
+      response.writeHead(200, cacheable).end('same')
+    })
+    for (let time = 0; time < 2; time++) {
+      const headers = Object.fromEntries(names.map((name) => [name, crypto.randomUUID()]))
+      expect((await get('/', { headers })).text).toBe('same')
+    }
+    expect(runs()).toBe(1)
+  })
+
   it.each(['X-Shop', 'X-Store-Code', 'X-Forwarded-Host', 'Origin', 'Uid'])(
     "caches a separate response for each %s, although its name doesn't look like a credential",
     async (name) => {

@@ -20,9 +20,13 @@ const IMPERSONAL_HEADERS = [
   // Caching and transport.
   /^(cache-control|pragma|if-(match|modified-since|none-match|range|unmodified-since))$/i,
   /^(connection|content-length|content-type|date|keep-alive|priority|sec-fetch-.*|te)$/i,
-  // Tracing, whose values differ for every request.
-  /(^|-)(correlation|request|trace)-id$/i,
-  /^(b3|baggage|newrelic|sentry-trace|traceparent|tracestate|x-b3-.*|x-cloud-trace-context|x-datadog-.*)$/i,
+  // Tracing, whose values differ for every request. Match whole names, because `X-Payment-Request-Id` selects a record.
+  /^(x-|x-ms-)?(client-request|correlation|request|trace)-id$/i,
+  /^(baggage|traceparent|tracestate)$/i,
+  /^(b3|elastic-apm-traceparent|newrelic|sentry-trace|sw8|uber-trace-id)$/i,
+  /^x-(amzn-trace-id|cloud-trace-context|dynatrace|instana-[lst]|newrelic-transaction)$/i,
+  /^(ot-tracer|x-b3)-(flags|parentspanid|sampled|spanid|traceid)$/i,
+  /^x-datadog-(origin|parent-id|sampled|sampling-priority|tags|trace-id)$/i,
 ]
 
 /** Returns a string that's the same for two requests only if they have the same credentials. */
