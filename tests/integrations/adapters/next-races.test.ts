@@ -1,6 +1,6 @@
 /** One server revalidates while another one renders, without Next.js. tests/integrations/frameworks has the same race in real servers. */
 import { setImmediate } from 'node:timers/promises'
-import { type Cache, TTLCache } from '@mtaio/core'
+import { type Cache, type ConsistencyOptions, TTLCache } from '@mtaio/core'
 import { INTERNALS, internalsOf } from '@mtaio/core/engine'
 import { createUseCacheHandler } from '@mtaio/core/next'
 import fc from 'fast-check'
@@ -26,6 +26,7 @@ beforeEach(() => {
 function distant(cache: Cache, gate: () => unknown): Cache {
   const methodOf = (name: PropertyKey) => {
     if (name === INTERNALS) return internalsOf(asShared(cache))
+    if (name === 'with') return (options: ConsistencyOptions) => distant(cache.with(options), gate)
     if (name === 'namespace') return (inner: string) => distant(cache.namespace(inner), gate)
     return async (...args: unknown[]) => {
       time += 1 / 64

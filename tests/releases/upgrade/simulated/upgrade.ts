@@ -1,10 +1,11 @@
 /** Simulated servers shared by current clients and stand-ins for old ones. */
-import { rejectCommands } from '#kit/simulated/commands.js'
+import { interceptCommands } from '#kit/simulated/commands.js'
 import { inVirtualTime, type Settings, type SimulatedNode, type Testbed } from '#kit/simulated/virtual-time.js'
 import type { ClusterCache } from '../../../../packages/distributed/src/redis/cache/distributed-cache.js'
+import { textOf } from '../../../../packages/distributed/src/redis/transport/protocol/reply.js'
 import { Format0Client } from './format-0-client.js'
 import { Format1Client } from './format-1-client.js'
-import { MINUTE, NOPERM } from './servers.js'
+import { MINUTE } from './servers.js'
 
 export const ONE_SERVER = { name: 'one server', servers: 1, isSlotted: false }
 export const REPLICAS = { name: 'two replicas', servers: 2, isSlotted: false }
@@ -31,7 +32,11 @@ export class Upgrade {
     this.old = new Format1Client(this.nodes)
     this.oldest = new Format0Client(this.nodes)
     // Simulated servers have so little memory that `migrate` would refuse to start.
-    for (const node of this.nodes) rejectCommands(node, /^INFO$/, NOPERM)
+    for (const node of this.nodes) {
+      interceptCommands(node, /^INFO$/, (command, execute) =>
+        Buffer.from(textOf(execute(command)).replace(/^maxmemory:\d+/m, 'maxmemory:0')),
+      )
+    }
   }
 
   /** Starts a process that runs the current code. */
