@@ -140,6 +140,77 @@ it("a server isn't removed while the remaining one has missed a delete", () =>
     await keepBusy(alone, 100)
   }))
 
+describe('a removal while a remaining server awaits a resync', () => {
+  const losesBystanders = 'only the removed server has some of them'
+
+  it.each(['has exited', 'is running'])('proceeds if the server is dead, and the old client %s', (state) =>
+    onStandalone({ servers: 3, losesBystanders }, async ({ testbed, cache, first, second, third, keepBusy }) => {
+      third.goDown()
+      first.restartEmpty()
+      await keepBusy(cache, 3000)
+      if (state === 'has exited') await cache.close()
+      const next = testbed.client('next', {}, { nodes: [first.id, second.id] }).cache
+      const { codes } = recordEvents(next)
+      await Promise.all([next.start(), state === 'is running' && keepBusy(cache, 45_000)])
+      await keepBusy(next, 5000)
+      expect([await next.get('key'), notesOn(first), notesOn(second)]).toEqual(['old', [], []])
+      expect(codes).toContain('DISCARDED')
+    }),
+  )
+
+  it('keeps waiting while another client reaches the server', () =>
+    onStandalone({ servers: 3 }, async ({ testbed, client, cache, first, second, keepBusy }) => {
+      first.goDown()
+      await cache.set('key', 'new')
+      const next = testbed.client('next', {}, { nodes: [first.id, second.id] }).cache
+      await Promise.all([keepBusy(next, 40_000), keepBusy(cache, 40_000)])
+      first.restartEmpty()
+      first.comeBack()
+      await Promise.all([next.start(), keepBusy(cache, 20_000)])
+      expect([await next.get('key'), client.set.all.length]).toEqual(['new', 2])
+      await cache.close()
+    }))
+
+  it.each([2, 3])("doesn't revive a delete that only the removed one of %i servers has", (servers) =>
+    onStandalone({ servers, losesBystanders }, async ({ testbed, cache, first, second, open, keepBusy }) => {
+      first.goDown()
+      await cache.delete('key')
+      await cache.close()
+      // This client copies the note to the first server, but can't repair it.
+      const witness = open()
+      await keepBusy(witness, 3000)
+      second.goDown()
+      first.comeBack()
+      await keepBusy(witness, 10_000)
+      await witness.set('{key}later', 'kept')
+      await witness.close()
+      const nodes = testbed.nodes.filter((node) => node !== second).map(({ id }) => id)
+      const next = testbed.client('next', {}, { nodes }).cache
+      await next.start()
+      expect([await next.get('key'), await next.get('{key}later')]).toEqual([undefined, 'kept'])
+    }),
+  )
+})
+
+it("a replaced server is removed even if its successor isn't up yet", () =>
+  inVirtualTime({ servers: 3 }, async (testbed) => {
+    const old = start(testbed, ['12']).cache
+    await old.set('key', 'old')
+    await old.close()
+    testbed.node('n3:1').goDown()
+    const { cache, usedIds } = start(testbed, ['13'])
+    await cache.start()
+    expect([await cache.get('key'), usedIds()]).toEqual(['old', ['n1:1']])
+  }))
+
+it("a cache's first client stores its list, even if it closes at once", () =>
+  inVirtualTime({ servers: 2 }, async (testbed) => {
+    const { cache } = start(testbed, ['12'])
+    await cache.get('key')
+    await cache.close()
+    for (const { engine } of testbed.nodes) expect(engine.keys()).toContain('mtaio#//{notes}servers')
+  }))
+
 it("a steady cache doesn't write its list again, and reads it only with the notes", () =>
   onStandalone({ servers: 2 }, async ({ cache, first, keepBusy }) => {
     const commands = recordCommands(first, /\{notes\}servers/)

@@ -6,7 +6,8 @@
  * The stored list follows the clients' own lists in *steps*, each of which leaves every key one of its replicas:
  *
  * - A client that lacks a listed server can't use the cache, so it has that server removed right away. The other clients
- *   know all the remaining ones.
+ *   know all the remaining ones. If those await a resync, which needs every listed server, it wishes for the removal, so
+ *   that it only waits while another client can perform that resync.
  * - Any other difference can wait. The client stores its list as a *wish*, and clients with other lists remove that. A
  *   wish that lasts shows that they're gone. If one returns, it removes the servers that it lacks.
  *

@@ -65,6 +65,10 @@ const REREAD_AFTER = 0.75
 /** How often a waiting call checks whether it can proceed, in ms. */
 const CHECK_EVERY = 50
 
+function mostRemovalsFrom({ replicationFactor }: ServerList): number {
+  return Math.max(1, replicationFactor - 1)
+}
+
 export class ListFollower {
   /** The latest state that any server has shown, or that this client is storing. */
   stored: StoredList | undefined
@@ -193,16 +197,21 @@ export class ListFollower {
     if (this.#polling !== undefined) await timers.until((deps.clock.now() + deadline) / 2, this.#polling, undefined)
   }
 
-  /** The error for a client that lacks too many listed servers to have them removed. */
+  /** Whether this client lacks too many listed servers to have them removed. */
+  get lacksTooMany(): boolean {
+    if (this.#isPlaced) return false
+    const { list } = this.stored!
+    const known = this.serversOf(list).size
+    return known === 0 || list.ids.length - known > mostRemovalsFrom(list)
+  }
+
+  /** The error for a client that lacks too many servers. */
   get refusal(): CacheError | undefined {
     const { wanted, deps } = this.replicas
     // A server that hasn't answered may turn out to be listed under another ID.
-    if (this.#isPlaced || !wanted.every((server) => this.hasRead(server))) return undefined
+    if (!this.lacksTooMany || !wanted.every((server) => this.hasRead(server))) return undefined
     const { list } = this.stored!
-    const known = this.serversOf(list).size
-    const most = Math.max(1, list.replicationFactor - 1)
-    if (known > 0 && list.ids.length - known <= most) return undefined
-    const text = `this cache uses the nodes ${describeList(list)}, and entries would be lost with only ${this.wanted.ids.join(', ')}: pass the whole list, or remove at most ${most} of them per deploy; to start a new cache on these servers, use another namespace than '${deps.root}'`
+    const text = `this cache uses the nodes ${describeList(list)}, and entries would be lost with only ${this.wanted.ids.join(', ')}: pass the whole list, or remove at most ${mostRemovalsFrom(list)} of them per deploy; if some are gone for good, give each one's \`id\` to an empty server; to start a new cache on these servers, use another namespace than '${deps.root}'`
     return new CacheConfigError(text, { code: 'OTHER_NODES' })
   }
 

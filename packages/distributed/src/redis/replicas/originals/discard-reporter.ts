@@ -48,6 +48,13 @@ export class DiscardReporter {
     )
   }
 
+  /** Reports that servers are being removed while the others may lack some of their entries. */
+  onEarlyRemoval(ids: readonly string[]): void {
+    this.#report(
+      `entries may have been discarded, even in originals namespaces, because ${ids.join(' and ')} had to be removed before the other servers were resynced`,
+    )
+  }
+
   /** Servers that restart empty leave no record to reject, so only a client that knew them before can tell. */
   #checkRestarts(): void {
     const { all, notes, deps, originalsFlags } = this.replicas

@@ -15,7 +15,7 @@ const STEP_TIME = STEP_NOTICE + 24_000
  */
 export async function awaitRemoval({ lists, deps }: ReplicaSet, error: CacheError): Promise<void> {
   if (error.code !== 'UNCONFIRMED') throw error
-  await lists.whenUsable(deps.clock.now() + STEP_TIME)
+  await lists.whenUsable(deps.clock.now() + wishTimeOf(lists.stored?.list ?? lists.wanted) + STEP_TIME)
 }
 
 /**

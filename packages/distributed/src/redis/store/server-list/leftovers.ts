@@ -6,7 +6,7 @@ import { hasVersion, isTombstone, VERSION_AT } from '../../format/envelope.js'
 import { backupMarkerKey, KeySpace, parseKey, spaceAt } from '../../format/keys.js'
 import { noteKeysOf, repairProgressKey } from '../../format/note.js'
 import type { ServerList } from '../../format/server-list.js'
-import { copyVersion } from '../../format/version.js'
+import { copyVersion, timeOf } from '../../format/version.js'
 import { sendInBackground } from '../../per-server/commands/send-in-background.js'
 import type { OperationContext } from '../../per-server/operation-context.js'
 import type { Replica } from '../../per-server/replica.js'
@@ -31,27 +31,33 @@ export async function forgetEarlierUse({ deps }: ReplicaSet, server: Replica): P
 /**
  * Removes the values that `list` doesn't place on a server. A resync normally has, but it may not have finished.
  *
+ * @param staleUntil - Also removes the values that were written until then, in ms since the epoch, unless it's 0.
  * @param isCurrent - Ends the scan by returning `false`, because another client may have completed the step meanwhile.
  * @throws CacheError
  */
-export async function removeMisplaced(
+export async function removeLeftovers(
   replicas: ReplicaSet,
   server: Replica,
   { ids, replicationFactor }: ServerList,
+  staleUntil: number,
   isCurrent: () => boolean,
 ): Promise<void> {
   const { lists, deps } = replicas
   const id = lists.idOf(server)
-  if (ids.includes(id) && ids.length === replicationFactor) return
+  if (staleUntil === 0 && ids.includes(id) && ids.length === replicationFactor) return
   const placement = new Placement(ids)
   const call = (): OperationContext => ({ ...replicas.backgroundCall(), maxWaitWhileDown: 0 })
   const remove = async (key: string): Promise<void> => {
     const entry = parseKey(deps.root, key)
-    if (entry?.kind !== 'entry' || placement.order(entry.name, replicationFactor).includes(id)) return
+    if (entry?.kind !== 'entry') return
+    const isPlaced = placement.order(entry.name, replicationFactor).includes(id)
+    if (isPlaced && staleUntil === 0) return
     const header = await readHeaderDirectly(server, key, call())
     if (header === null || !hasVersion(header) || isTombstone(header)) return
     if (belongsToAnotherCache(spaceAt(deps.root, entry.path), key, header)) return
-    const error = await server.store(() => buildHardDelete(replicas, key, copyVersion(header, VERSION_AT)))
+    const version = copyVersion(header, VERSION_AT)
+    if (isPlaced && timeOf(version) > staleUntil) return
+    const error = await server.store(() => buildHardDelete(replicas, key, version))
     if (error !== undefined) throw error
   }
   for await (const keys of scanServer(replicas, server, new KeySpace(deps.root).patternBelow, call)) {

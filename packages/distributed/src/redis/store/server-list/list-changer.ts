@@ -21,7 +21,7 @@ import { changeDocument } from '../../per-server/documents/documents.js'
 import { storeNote } from '../../per-server/documents/store-note.js'
 import type { Replica } from '../../per-server/replica.js'
 import type { ReplicaSet } from '../../replicas/replica-set.js'
-import { forgetEarlierUse, removeMisplaced } from './leftovers.js'
+import { forgetEarlierUse, removeLeftovers } from './leftovers.js'
 
 /** How long to wait after an attempt that failed, or found the servers unready for a step, in ms. */
 const RETRY_AFTER = 1000
@@ -49,8 +49,9 @@ export class ListChanger {
   /** Gives the current change a moment to finish, so that short-lived processes make progress too. */
   close(): Promise<void> | undefined {
     const { timers, deps, lists } = this.replicas
+    if (this.#running === undefined) return undefined
     const isSteady = lists.stored?.wish === undefined && isSameList(lists.stored?.list, lists.wanted)
-    if (isSteady || this.#running === undefined) return undefined
+    if (isSteady && this.#behind.length === 0) return undefined
     return timers.until(deps.clock.now() + RETRY_AFTER, this.#running, undefined)
   }
 
@@ -68,11 +69,36 @@ export class ListChanger {
     // Leave another client's wish for a moment, or the two would keep overwriting each other. A client of one server
     // can't: it may not read the list again before that wish is granted.
     const isRecent = now < wishedAt + LIST_LEASE && wanted.ids.length > 1
-    const objects = wish !== undefined && !isSameList(wish, wanted) && !isRecent
-    const canWish = !isContent && lists.serversOf(list).size === list.ids.length
-    if (objects || (canWish && wish === undefined))
-      return this.#store({ ...stored, wish: canWish ? wanted : undefined, wishedAt: Math.max(now, wishedAt + 1) })
+    const own = isContent ? undefined : this.#wishFor(list)
+    const objects = wish !== undefined && !isSameList(own, wish) && !isRecent && !this.#dropsOnlyUnreachable(list, wish)
+    if (objects || (own !== undefined && wish === undefined))
+      return this.#store({ ...stored, wish: own, wishedAt: Math.max(now, wishedAt + 1) })
     return (await this.#store(stored)) && isContent
+  }
+
+  /** Returns what this client wishes for while it has another list than `list`, and can't announce a step. */
+  #wishFor(list: ServerList): ServerList | undefined {
+    const { lists } = this.replicas
+    if (lists.lacksTooMany) return undefined
+    const canCopy = this.#canCopy(list)
+    const target = stepToward(list, lists.wanted, canCopy)
+    if (target.ids.length >= list.ids.length) return lists.wanted
+    // A client that can resync the remaining servers keeps waiting for that.
+    return canCopy ? undefined : target
+  }
+
+  /** Whether this client reaches every listed server, as a resync requires. */
+  #canCopy(list: ServerList): boolean {
+    const servers = [...this.replicas.lists.serversOf(list).values()]
+    return servers.length === list.ids.length && servers.every(({ isUp }) => isUp)
+  }
+
+  /** Whether a wish only removes servers that this client couldn't copy entries from either. */
+  #dropsOnlyUnreachable(list: ServerList, wish: ServerList): boolean {
+    const known = this.replicas.lists.serversOf(list)
+    const dropped = list.ids.filter((id) => !wish.ids.includes(id))
+    const isRemoval = dropped.length > 0 && wish.ids.every((id) => list.ids.includes(id))
+    return isRemoval && dropped.every((id) => known.get(id)?.isUp !== true)
   }
 
   /** Announces the next step if it's due and safe. */
@@ -81,11 +107,13 @@ export class ListChanger {
     const { lists, time } = replicas
     const { list, wish, wishedAt } = stored
     const current = [...lists.serversOf(list).values()]
-    const canCopy = current.length === list.ids.length && current.every(({ isUp }) => isUp)
+    const canCopy = this.#canCopy(list)
     const target = stepToward(list, lists.wanted, canCopy)
     const isRemoval = target.ids.length < list.ids.length
-    const isGranted = isSameList(wish, lists.wanted) && time.now() >= wishedAt + wishTimeOf(list)
+    const isGranted = isSameList(wish, isRemoval ? target : lists.wanted) && time.now() >= wishedAt + wishTimeOf(list)
     if (!(isRemoval || isGranted) || target.ids.length === 0) return false
+    // No client is left that could resync the remaining servers, so waiting for that would reject calls forever.
+    const isOverdue = isRemoval && isGranted && !canCopy
 
     // Servers that aren't listed yet aren't polled, and may know of a later state.
     const unread = replicas.wanted.filter((server) => !replicas.all.includes(server))
@@ -95,35 +123,39 @@ export class ListChanger {
     const isUnchanged = (): boolean => lists.stored === stored && !replicas.isClosed
     const isReady = (): boolean =>
       isUnchanged() &&
-      lists.refusal === undefined &&
-      replicas.wanted.every((server) => lists.hasRead(server)) &&
+      !lists.lacksTooMany &&
+      replicas.wanted.every((server) => lists.hasRead(server) || (isOverdue && !server.isUp)) &&
       servers.length === target.ids.length &&
       servers.every(({ isUp }) => isUp) &&
-      this.#areComplete(stored, target)
+      this.#obstaclesTo(stored, target).every(({ isAbandoned }) => isOverdue && isAbandoned)
     if (!isReady()) return false
 
     for (const server of servers) {
       if (!current.includes(server)) await forgetEarlierUse(replicas, server)
-      await removeMisplaced(replicas, server, list, isUnchanged)
+      // Clients of one server don't read the notes that would keep them from using its stale values.
+      const staleUntil = isOverdue && target.ids.length === 1 ? replicas.notes.missedUntil(server) : 0
+      await removeLeftovers(replicas, server, list, staleUntil, isUnchanged)
     }
     await replicas.notes.pollNow()
     if (!isReady()) return false
+    if (this.#obstaclesTo(stored, target).length > 0)
+      replicas.discards.onEarlyRemoval(list.ids.filter((id) => !target.ids.includes(id)))
     await this.#store({ ...stored, next: { list: target, at: Math.ceil(time.now()) + STEP_NOTICE } })
     return true
   }
 
-  /** Whether the servers that remain have all their entries. After a step, one of them may hold a key's only copy. */
-  #areComplete({ list, previous }: StoredList, target: ServerList): boolean {
+  /** Returns the notes that say that a remaining server lacks entries. After a step, it may be a key's only source. */
+  #obstaclesTo({ list, previous }: StoredList, target: ServerList): MissedWriteNote[] {
     const { notes, notePublisher } = this.replicas
     // Clients of one server neither read nor resolve notes.
-    if (list.ids.length === 1) return true
+    if (list.ids.length === 1) return []
     // A rollback needn't wait for the resync, which may have lost its clients. The original copies are still there.
     const isRollback = target.ids.length < list.ids.length && previous?.every((id) => target.ids.includes(id))
     const remaining = this.#namesOf(list.ids.filter((id) => target.ids.includes(id)))
-    const isObstacle = (note: MissedWriteNote | undefined): boolean =>
+    const isObstacle = (note: MissedWriteNote | undefined): note is MissedWriteNote =>
       note?.servers.some((id) => remaining.includes(id)) === true &&
       !(isRollback && note.writer === resyncNoteFor([], 0).writer)
-    return ![...notes.unsettled, notePublisher.standing].some(isObstacle)
+    return [...notes.unsettled, notePublisher.standing].filter(isObstacle)
   }
 
   /** Requests the resync before any client uses the new list, because a key's new first replica may still lack it. */
@@ -150,13 +182,18 @@ export class ListChanger {
 
   /** Follows a state unless it's outdated, and stores the latest one on each server that lacks it. */
   async #store(stored: StoredList): Promise<boolean> {
-    const { lists, connected } = this.replicas
+    const { lists } = this.replicas
     if (outranks(stored, lists.stored)) {
       lists.stored = stored
       lists.follow()
     }
-    const behind = connected.filter((server) => server.isUp && lists.isBehind(server))
-    return !(await Promise.all(behind.map((server) => this.#storeOn(server)))).includes(false)
+    return !(await Promise.all(this.#behind.map((server) => this.#storeOn(server)))).includes(false)
+  }
+
+  /** The reachable servers that lack the latest state. */
+  get #behind(): Replica[] {
+    const { lists, connected } = this.replicas
+    return connected.filter((server) => server.isUp && lists.isBehind(server))
   }
 
   async #storeOn(server: Replica): Promise<boolean> {
