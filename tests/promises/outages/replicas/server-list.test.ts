@@ -4,7 +4,7 @@ import { type DeployClient, DeployTraffic } from '#kit/clients/deploy-traffic.js
 import { openCacheWithFixedIds } from '#kit/clients/open-cache.js'
 import { startNodes } from '#kit/servers/started-nodes.js'
 import { ALL_BYSTANDERS, countBystanders } from '#kit/simulated/bystanders.js'
-import { recordCommands } from '#kit/simulated/commands.js'
+import { delayCommands, recordCommands } from '#kit/simulated/commands.js'
 import { recordEvents } from '#kit/simulated/events.js'
 import { entriesOn, manyEntries, notesOn, onStandalone, recordOn } from '#kit/simulated/standalone.js'
 import { inVirtualTime, type Testbed } from '#kit/simulated/virtual-time.js'
@@ -205,9 +205,11 @@ it("a replaced server is removed even if its successor isn't up yet", () =>
 
 it("a cache's first client stores its list, even if it closes at once", () =>
   inVirtualTime({ servers: 2 }, async (testbed) => {
-    const { cache } = start(testbed, ['12'])
+    for (const node of testbed.nodes) delayCommands(node, /^EVALSHA.*\{notes\}servers/, 100)
+    const { cache, process } = start(testbed, ['12'])
     await cache.get('key')
     await cache.close()
+    process.die()
     for (const { engine } of testbed.nodes) expect(engine.keys()).toContain('mtaio#//{notes}servers')
   }))
 
