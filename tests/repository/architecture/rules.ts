@@ -105,6 +105,7 @@ const BRIDGES: Readonly<Record<string, readonly string[]>> = {
   'core/integrations/adapters': [
     'express-rate-limit',
     'express-session',
+    'node:async_hooks',
     'node:buffer',
     'node:crypto',
     'node:stream',

@@ -68,6 +68,25 @@ it('SessionStore treats an unconfirmed session as missing, so that its visitor c
     expect(await promisify(get)('old')).toEqual(session)
   }))
 
+it('SessionStore destroys an unconfirmed session if its request logs out under the new ID that it was given', () =>
+  onStandalone({ servers: 2 }, async ({ testbed, first, second, open }) => {
+    const session = { cookie: { originalMaxAge: null }, user: 'ada' }
+    const store = new SessionStore(open())
+    const [get, set, destroy] = [store.get.bind(store), store.set.bind(store), store.destroy.bind(store)]
+    /** Like the frameworks, continues the request from the callback of `get`. */
+    const request = (id: string, route: () => Promise<void>): Promise<void> =>
+      new Promise((resolve) => get(id, () => resolve(testbed.sleep(100).then(route))))
+    for (const id of ['leaves', 'stays']) await promisify(set)(id, session)
+    first.hasAppendOnlyFile = true
+    first.restartWithAllData()
+    second.goDown()
+    await Promise.all([request('leaves', () => promisify(destroy)('new ID')), request('stays', async () => {})])
+    await promisify(destroy)('unrelated')
+    second.comeBack()
+    await testbed.sleep(3000)
+    expect([await promisify(get)('leaves'), await promisify(get)('stays')]).toEqual([null, session])
+  }))
+
 it("the Better Auth recipe treats an unconfirmed session as missing, but not a user's list of sessions", () =>
   onStandalone({ servers: 2 }, async ({ cache, first, second }) => {
     const page = readFileSync(new URL('../../../../docs/sessions.md', import.meta.url), 'utf8')

@@ -1,5 +1,6 @@
 /** `@mtaio/core/express-session`: a session store for `express-session`. */
 
+import { AsyncLocalStorage } from 'node:async_hooks'
 import { CacheError } from '@mtaio/exceptions'
 import { type SessionData, Store } from 'express-session'
 import type { Cache, Transaction } from '../../api/cache.js'
@@ -46,7 +47,8 @@ const MAX_RETRIES = 8
  * namespace until the cookie expires or the cache evicts it. By default, every request renews the session.
  *
  * A request that's in flight during a logout doesn't restore the destroyed session. Cache errors are passed to the
- * callbacks, so they reach Express's error handler. A session that replicas can't confirm counts as missing.
+ * callbacks, so they reach Express's error handler. A session that replicas can't confirm counts as missing,
+ * but a logout still destroys it.
  *
  * @example
  * import session from 'express-session'
@@ -80,6 +82,11 @@ export class SessionStore extends Store {
    * they replace a session atomically and preserve call order.
    */
   readonly #transactions = new PendingWrites()
+  /**
+   * The ID of the current request's session, if it was reported as missing because replicas couldn't confirm it. The
+   * framework then gives the request a new ID, so a logout would leave this session to return with the other replica.
+   */
+  readonly #unconfirmedId = new AsyncLocalStorage<string>()
 
   /**
    * Creates a store that keeps sessions in the `session` namespace of `cache`.
@@ -101,15 +108,13 @@ export class SessionStore extends Store {
    * `@fastify/session` declares its own session type.
    */
   get(id: string, callback: (error: unknown, session?: any) => void): void {
-    answer(async () => {
-      await this.#transactions.of(id)
-      const json = await (this.#updates ? this.#readRenewable(id) : this.#sessions.get(id))
-      if (json === undefined) return null
-      const session = this.#parse(json)
-      this.#loaded.set(session, id)
-      this.#loadedIds.set(id, true)
-      return session
-    }, callback)
+    answer(
+      () => this.#load(id),
+      (error, session) => {
+        if (isUnconfirmed(error)) this.#unconfirmedId.run(id, () => callback?.(null, null))
+        else callback?.(error, session)
+      },
+    )
   }
 
   /** Builds the request's session object from the data that `get` returned. `express-session` calls this for you. */
@@ -154,7 +159,11 @@ export class SessionStore extends Store {
 
   /** Deletes a session. It isn't an error if the session doesn't exist. */
   destroy(id: string, callback?: (error?: unknown) => void): void {
-    answer(() => this.#sessions.delete(id), callback && ((error) => callback(error)))
+    const ids = new Set([id, this.#unconfirmedId.getStore() ?? id])
+    answer(
+      () => Promise.all([...ids].map((each) => this.#sessions.delete(each))),
+      callback && ((error) => callback(error)),
+    )
   }
 
   /** Reads every session and passes them to `callback` in an object keyed by session ID. */
@@ -180,8 +189,18 @@ export class SessionStore extends Store {
     answer(() => this.#sessions.clear(), callback)
   }
 
+  async #load(id: string): Promise<SessionData | null> {
+    await this.#transactions.of(id)
+    const json = await (this.#updates ? this.#readRenewable(id) : this.#sessions.get(id))
+    if (json === undefined) return null
+    const session = this.#parse(json)
+    this.#loaded.set(session, id)
+    this.#loadedIds.set(id, true)
+    return session
+  }
+
   async #readRenewable(id: string): Promise<string | undefined> {
-    const renewable = await this.#updates!.readRenewable(id, true).catch(missingIfUnconfirmed)
+    const renewable = await this.#updates!.readRenewable(id, true)
     this.#keep(id, renewable)
     return renewable?.value
   }
@@ -288,9 +307,13 @@ export class SessionStore extends Store {
   }
 }
 
-/** An error would keep a visitor from every page, even the one for logging in, until the other replica is back. */
+/** Such an error would keep a visitor from every page, even the one for logging in, until the other replica is back. */
+function isUnconfirmed(error: unknown): boolean {
+  return error instanceof CacheError && error.code === 'UNCONFIRMED'
+}
+
 function missingIfUnconfirmed(error: unknown): undefined {
-  if (error instanceof CacheError && error.code === 'UNCONFIRMED') return undefined
+  if (isUnconfirmed(error)) return undefined
   throw error
 }
 
