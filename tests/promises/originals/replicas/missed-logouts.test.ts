@@ -49,6 +49,18 @@ describe.each([false, true])('a logout that misses one server (near cache: %s)',
     }))
 })
 
+it('add sees a deletion that missed one server immediately', () =>
+  onStandalone({ servers: 2 }, async (setup) => {
+    await logIn(setup.cache)
+    const writer = setup.open('writer')
+    setup.testbed.network.cut('writer', setup.first.id, 'both')
+    await sessionsOf(writer).get('absent')
+    await census(setup.cache)
+    await logOut(writer)
+    const added = await Promise.all(LOGGED_OUT.map((id) => sessionsOf(setup.cache).add(id, 'again')))
+    expect(added).toEqual(LOGGED_OUT.map(() => true))
+  }))
+
 it('SessionStore treats an unconfirmed session as missing, so that its visitor can log in again', () =>
   onStandalone({ servers: 2 }, async ({ testbed, first, second, open, repair }) => {
     const session = { cookie: { originalMaxAge: null }, user: 'ada' }

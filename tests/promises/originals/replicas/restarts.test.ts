@@ -1,4 +1,5 @@
 /** Replicas with append-only files keep sessions through restarts, and never bring a deleted one back. */
+import type { Cache } from '@mtaio/core'
 import { describe, expect, it } from 'vitest'
 import { delayCommands, recordCommands, rejectCommands } from '#kit/simulated/commands.js'
 import { recordEvents } from '#kit/simulated/events.js'
@@ -101,6 +102,46 @@ it('sessions that are renewed, saved, or created between the two shutdowns survi
     expect([...found.values()]).toEqual([KEPT[0], 'saved', undefined, 'created'])
   }))
 
+it('sessions that are saved between the two shutdowns survive a restart that takes minutes', () =>
+  afterLogouts(TWO, async (setup) => {
+    const { testbed, cache, first, second } = setup
+    const sessions = sessionsOf(cache)
+    first.goDown()
+    for (const id of KEPT) await sessions.set(id, 'saved', { ttl: '30d', tags: ['all'] })
+    second.goDown()
+    await testbed.sleep(120_000)
+    restartAll(setup)
+    for (const node of testbed.nodes) node.comeBack()
+    await setup.keepBusy(cache, 6000)
+    expect([...(await sessionsOf(setup.open()).getMany(KEPT)).values()]).toEqual(KEPT.map(() => 'saved'))
+  }))
+
+it.each<[string, (sessions: Cache<string>) => Promise<boolean>]>([
+  ['touch', (sessions) => sessions.touch(KEPT[0]!, '1s')],
+  ['expire', (sessions) => sessions.expire(KEPT[0]!)],
+])('%s rejects, instead of reporting that an unconfirmed session is missing', (_, change) =>
+  afterLogouts(TWO, async (setup) => {
+    const { cache, second, keepBusy } = setup
+    restartAll(setup)
+    second.goDown()
+    await expect(change(sessionsOf(cache))).rejects.toMatchObject({ code: 'UNCONFIRMED' })
+    second.comeBack()
+    await keepBusy(cache, 3000)
+    expect(await census(cache)).toEqual(INTACT)
+  }),
+)
+
+it("a server that starts first doesn't report the sessions of the others as missing", () =>
+  afterLogouts({ servers: 3 }, async (setup) => {
+    const { testbed, cache, keepBusy } = setup
+    restartAll(setup)
+    for (const node of testbed.nodes.slice(1)) node.goDown()
+    await keepBusy(cache, 3000)
+    expect(await outcomesOf(cache, KEPT)).toEqual({ UNCONFIRMED: 20 })
+    await sessionsOf(cache).setMany(new Map(LOGGED_OUT.map((id) => [id, 'logged in again'])))
+    expect(await outcomesOf(cache, LOGGED_OUT)).toEqual({ found: 20 })
+  }))
+
 it("a counter keeps an increment that only one server's file has", () =>
   afterLogouts(TWO, async (setup) => {
     const { client, cache, second, open } = setup
@@ -197,18 +238,22 @@ describe('if one server starts from a backup, no deleted session returns', () =>
       expect(await sessionsOf(open()).get(LOGGED_OUT[0]!)).not.toBe(LOGGED_OUT[0])
     }))
 
-  it('even if the other server is told very late that it missed the login', () =>
+  it.each<[string, number, (sessions: Cache<string>) => Promise<unknown>]>([
+    ['a logout', LATER, (sessions) => sessions.delete('late')],
+    ['a save that has expired', 60_000, (sessions) => sessions.set('late', 'ending', '1s')],
+  ])('even if the other server is only told that it missed the login after %s', (_, delay, end) =>
     afterLogouts(TWO, async ({ testbed, cache, first, second, open, keepBusy }) => {
       testbed.network.cut('main', second.id, 'both')
       await sessionsOf(cache).set('late', 'value')
       first.takeSnapshot()
-      await sessionsOf(open()).delete('late')
-      await testbed.sleep(LATER)
+      await end(sessionsOf(open()))
+      await testbed.sleep(delay)
       testbed.network.heal()
       await keepBusy(cache, 6000)
       first.restartFromSnapshot()
       expect(await sessionsOf(open('reader')).get('late')).toBeUndefined()
-    }))
+    }),
+  )
 })
 
 it('after every replica is restored from a backup, clear removes the sessions', () =>
@@ -239,6 +284,13 @@ describe('an error event', () => {
   it.each<[string, (node: SimulatedNode) => void]>([
     ['snapshots', (node) => node.restartFromSnapshot()],
     ['no data', (node) => node.restartEmpty()],
+    [
+      'append-only files on new disks',
+      (node) => {
+        node.hasAppendOnlyFile = true
+        node.restartEmpty()
+      },
+    ],
   ])('reports once that sessions are lost if both servers restart with %s', (_, restart) =>
     afterLogouts(TWO, async ({ testbed, cache, events, keepBusy }) => {
       await keepBusy(cache, 1000)

@@ -22,7 +22,8 @@ interface Servers {
 
 /** The minimum interval between two events, in ms. One restart can discard millions of entries. */
 const REPORT_EVERY = 60_000
-const ADVICE = 'to keep them, set appendonly yes on every server, and await repair() after each restart or outage'
+const ADVICE =
+  'to keep them, give every server appendonly yes and a persistent disk, and await repair() after each restart or outage'
 
 export class DiscardReporter {
   #reportedAt = LONG_AGO
@@ -65,7 +66,7 @@ export class DiscardReporter {
     const restarted = [...this.#restarted]
     const isLoss =
       restarted.length >= deps.quorums.replicationFactor &&
-      restarted.some(({ restartCheck }) => !restartCheck.hasAppendOnlyFile)
+      restarted.some(({ restartCheck }) => !restartCheck.mayHaveRestored)
     if (isLoss && originalsFlags.areInUse) {
       const ids = restarted.map(({ id }) => id).join(' and ')
       this.#report(
