@@ -171,6 +171,22 @@ describe('a removal while a remaining server awaits a resync', () => {
       await cache.close()
     }))
 
+  it("doesn't revive a delete if the client then exits, and the server that has it goes down", () =>
+    onStandalone({ servers: 3, losesBystanders }, async ({ testbed, cache, first, second, third }) => {
+      first.goDown()
+      await cache.delete('key')
+      third.goDown()
+      await cache.close()
+      first.comeBack()
+      const open = (name: string) => testbed.client(name, {}, { nodes: [first.id, second.id] }).cache
+      const remover = open('remover')
+      await remover.start()
+      await remover.close()
+      second.goDown()
+      expect(await open('reader').get('key')).toBeUndefined()
+      second.comeBack()
+    }))
+
   it.each([2, 3])("doesn't revive a delete that only the removed one of %i servers has", (servers) =>
     onStandalone({ servers, losesBystanders }, async ({ testbed, cache, first, second, open, keepBusy }) => {
       first.goDown()

@@ -138,8 +138,13 @@ export class ListChanger {
     }
     await replicas.notes.pollNow()
     if (!isReady()) return false
-    if (this.#obstaclesTo(stored, target).length > 0)
+    const obstacles = this.#obstaclesTo(stored, target)
+    if (obstacles.length > 0) {
+      // A server that has missed writes may be the only one that a later client reaches, so it needs the notes too.
+      const errors = await Promise.all(obstacles.flatMap((note) => servers.map((server) => storeNote(server, note))))
+      if (errors.some(Boolean) || !isReady()) return false
       replicas.discards.onEarlyRemoval(list.ids.filter((id) => !target.ids.includes(id)))
+    }
     await this.#store({ ...stored, next: { list: target, at: Math.ceil(time.now()) + STEP_NOTICE } })
     return true
   }
