@@ -80,6 +80,22 @@ it('SessionStore treats an unconfirmed session as missing, so that its visitor c
     expect(await promisify(get)('old')).toEqual(session)
   }))
 
+it("SessionStore keeps an unconfirmed session if another visitor's logout runs in its request's context", () =>
+  onStandalone({ servers: 2 }, async ({ testbed, first, second, open }) => {
+    const session = { cookie: { originalMaxAge: null }, user: 'ada' }
+    const store = new SessionStore(open())
+    const [get, set, destroy] = [store.get.bind(store), store.set.bind(store), store.destroy.bind(store)]
+    for (const id of ['leaves', 'stays']) await promisify(set)(id, session)
+    await promisify(get)('leaves')
+    first.hasAppendOnlyFile = true
+    first.restartWithAllData()
+    second.goDown()
+    await new Promise((resolve) => get('stays', () => destroy('leaves', resolve)))
+    second.comeBack()
+    await testbed.sleep(3000)
+    expect([await promisify(get)('leaves'), await promisify(get)('stays')]).toEqual([null, session])
+  }))
+
 it('SessionStore destroys an unconfirmed session if its request logs out under the new ID that it was given', () =>
   onStandalone({ servers: 2 }, async ({ testbed, first, second, open }) => {
     const session = { cookie: { originalMaxAge: null }, user: 'ada' }

@@ -159,7 +159,9 @@ export class SessionStore extends Store {
 
   /** Deletes a session. It isn't an error if the session doesn't exist. */
   destroy(id: string, callback?: (error?: unknown) => void): void {
-    const ids = new Set([id, this.#unconfirmedId.getStore() ?? id])
+    // A session that was loaded replaces no other. Its request may just share a timer or a batch with an unconfirmed one.
+    const replaced = this.#loadedIds.has(id) ? undefined : this.#unconfirmedId.getStore()
+    const ids = new Set([id, replaced ?? id])
     answer(
       () => Promise.all([...ids].map((each) => this.#sessions.delete(each))),
       callback && ((error) => callback(error)),
