@@ -30,8 +30,12 @@ const IMPERSONAL_HEADERS = [
 ]
 
 /** Returns a string that's the same for two requests only if they have the same credentials. */
-export function credentialsOf(headers: RequestHeaders = {}): string {
-  const names = Object.keys(headers).filter((name) => isCredential(name) && headers[name] != null)
+export function credentialsOf(origin: string, headers: RequestHeaders = {}): string {
+  // undici's `ProxyAgent` adds this header between the lookup and the response.
+  const repeatsOrigin = (name: string): boolean => name === 'host' && origin.endsWith(`://${headers[name]}`)
+  const names = Object.keys(headers).filter(
+    (name) => isCredential(name) && headers[name] != null && !repeatsOrigin(name),
+  )
   return JSON.stringify(names.sort().map((name) => [name, headers[name]]))
 }
 

@@ -225,7 +225,7 @@ export class HttpCacheStore {
 /** Looks up a request's headers. The values in `vary`, which undici passes with a response, take precedence. */
 function headerIn(key: UndiciKey, vary?: UndiciResponse['vary']): HeaderOf {
   const headers = { ...key.headers, ...vary }
-  return (name) => (name === CREDENTIALS ? credentialsOf(key.headers) : headers[name])
+  return (name) => (name === CREDENTIALS ? credentialsOf(key.origin, key.headers) : headers[name])
 }
 
 /** Returns whether a response may belong to another user, because an older mtaio version stored it for everyone. */
