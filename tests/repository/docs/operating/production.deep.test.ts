@@ -39,7 +39,7 @@ describe.runIf(requireRedis())('docs/production.md', () => {
     closers.push(...servers.map((server) => () => server.stop()))
     const folder = mkdtempSync(join(tmpdir(), 'mtaio-production-'))
     closers.push(() => rmSync(folder, { recursive: true, force: true }))
-    const users = servers.map((server) => server.user('app'))
+    const users = servers.map((server) => server.user('replicated'))
     const { ca, cert, key } = users[0]!.tls
     for (const [name, text] of Object.entries({ 'ca.pem': ca, 'app.pem': cert, 'app.key': key })) {
       writeFileSync(join(folder, name), `${text}`)
