@@ -66,7 +66,9 @@ export async function withCacheOf<R>(
 async function withFixedRunId(port: number, index: number): Promise<FaultProxy> {
   const proxy = await FaultProxy.open(port)
   proxy.refuse = () => undefined
-  proxy.rewrite = (command) => (command.join(' ') === 'INFO server' ? ['ECHO', `run_id:server${index}`] : command)
+  // Releases before 1.4 stored no run ID, so only the uptime shows that the server has run since the recording.
+  const info = `run_id:server${index}\r\nuptime_in_seconds:${Math.floor(Date.now() / 1000)}`
+  proxy.rewrite = (command) => (String(command[0]) === 'INFO' ? ['ECHO', info] : command)
   return proxy
 }
 
