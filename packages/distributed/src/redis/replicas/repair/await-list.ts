@@ -1,6 +1,6 @@
 /** Lets `repair()` and `start()` wait for a change of the stored list (`../../format/server-list.ts`). */
 import { CacheConfigError, type CacheError } from '@mtaio/exceptions'
-import { describeList, isSameList, STEP_NOTICE, wishTimeOf } from '../../format/server-list.js'
+import { describeList, isSameList, STEP_NOTICE, type StoredList, wishTimeOf } from '../../format/server-list.js'
 import type { ReplicaSet } from '../replica-set.js'
 import { settleNotes } from './await-recovery.js'
 
@@ -28,7 +28,9 @@ export async function awaitOwnList(replicas: ReplicaSet, signal?: AbortSignal): 
   const { lists, timers, deps } = replicas
   let generation: number | undefined
   let deadline = 0
-  while (lists.stored !== undefined && !isSameList(lists.stored.list, lists.wanted) && !deps.isVisitor) {
+  // After a rollback, the list may still be this client's own while a step away from it has been announced.
+  const isSettled = ({ list, next }: StoredList): boolean => next === undefined && isSameList(list, lists.wanted)
+  while (lists.stored !== undefined && !isSettled(lists.stored) && !deps.isVisitor) {
     if (signal?.aborted) throw signal.reason
     if (generation !== lists.stored.generation) {
       generation = lists.stored.generation
