@@ -81,9 +81,10 @@ const CALLS: [name: string, prepare: Step, call: Step, growth: Growth, limits?: 
   ['setMany', set(), (c) => c.cache.setMany({ key: c.value, other: 1 }), RESENT],
   ['add', nothing, (c) => c.cache.add('key', c.value), FLAT],
   ['delete', set(), (c) => c.cache.delete('key'), RESENT],
-  ['take', set(), (c) => c.cache.take('key'), [REWRITTEN[0], FLAT[1]]],
+  // On three replicas, each `take` also needs its own turn at the commit lock.
+  ['take', set(), (c) => c.cache.take('key'), [REWRITTEN[0], FLAT[1]], { onReplicas: [IN_TURN[0], 2] }],
   ['expire', load(STALE), (c) => c.cache.expire('key'), REWRITTEN, { runs: 4 }],
-  ['deleteByTag', set(TAGS), (c) => c.cache.deleteByTag('tag'), RESENT, TAG_ON_REPLICAS],
+  ['deleteByTag', set(TAGS), (c) => c.cache.deleteByTag('tag'), RESENT, { ...TAG_ON_REPLICAS, runs: 8 }],
   ['expireByTag', load({ ...STALE, ...TAGS }), (c) => c.cache.expireByTag('tag'), RESENT, TAG_ON_REPLICAS],
   ['deleteByPrefix', set(), (c) => c.cache.deleteByPrefix('k'), RESENT],
   ['clear', set(), (c) => c.cache.clear(), RESENT],
@@ -105,7 +106,8 @@ const CALLS: [name: string, prepare: Step, call: Step, growth: Growth, limits?: 
   ['getOrSet with a lease and force', load(), load({ ...LEASE, force: true }), [IN_TURN[0], FLAT[1]]],
   ['getOrSetMany', nothing, loadMany, FLAT],
   ['invalidate', find, (c) => memoized(c).invalidate('key'), RESENT, TAG_ON_REPLICAS],
-  ['refresh', find, (c) => memoized(c).refresh('key'), FLAT, { onReplicas: [RESENT[0], FLAT[1]], runs: 16 }],
+  // A ticket that arrives after a higher one is taken again, so a refresh takes about 6 commands among few, and 9 among many.
+  ['refresh', find, (c) => memoized(c).refresh('key'), [1.6, FLAT[1]], { onReplicas: [RESENT[0], FLAT[1]], runs: 16 }],
   ['cachePut without its reader', find, put, RESENT, TAG_ON_REPLICAS],
   // A commit retries a limited number of times when it meets a newer version.
   ['a transaction that only writes', nothing, publish, [3.5, 2], { mayReject: 'CONFLICT' }],
