@@ -44,9 +44,10 @@ export async function deleteByPrefix(
     if (!away.has(replica)) queueOn(replicas, replica, space, prefix, start)
     away.add(replica)
   }
-  const remove = async (name: string, step: OperationContext): Promise<void> => {
+  const remove = async (name: string, hasStrayCopy: boolean, step: OperationContext): Promise<void> => {
     const isWanted = (found: RedisLookup): boolean | Promise<boolean> =>
-      needsTombstone(space, name, found, away.size > 0) || mayHideValue(replicas, space, name, found, step)
+      needsTombstone(space, name, found, away.size > 0 || hasStrayCopy) ||
+      mayHideValue(replicas, space, name, found, step)
     if (await removeEntry(context, space, name, step, isWanted)) onDeleted(name)
   }
   let lease: ScanLease | undefined
@@ -58,13 +59,21 @@ export async function deleteByPrefix(
     await fenceLoads(replicas, space, prefix, first, onMissed)
     const visit = progress?.beginWalk() ?? ((_name, run) => run())
     const seen = new Set<string>()
-    for await (const { keys } of scan(replicas, space.patternOf(prefix), () => nextStepOf(replicas, call), onMissed)) {
-      const names = [...new Set(keys.flatMap((key) => space.nameOf(key) ?? []))].filter((name) => !seen.has(name))
+    for await (const { replica, keys } of scan(
+      replicas,
+      space.patternOf(prefix),
+      () => nextStepOf(replicas, call),
+      onMissed,
+    )) {
+      // A fallback server or former owner isn't read, but may still hand its copy to the key's replicas.
+      const isStray = (name: string): boolean => !replicas.routing.routeOf(name).owners.includes(replica)
+      const listed = [...new Set(keys.flatMap((key) => space.nameOf(key) ?? []))]
+      const names = listed.filter((name) => !seen.has(name) || isStray(name))
       // Deduplicating only pays off with multiple standalone servers, where the scan returns an entry once per replica.
       if (replicas.all.length > 1) for (const name of names) seen.add(name)
       if (!replicas.lists.isUsable) await replicas.lists.whenUsable(nextStepOf(replicas, call).deadline)
       const step = nextStepOf(replicas, call)
-      await Promise.all(names.map((name) => visit(name, () => remove(name, step))))
+      await Promise.all(names.map((name) => visit(name, () => remove(name, isStray(name), step))))
     }
     // While the scan is listed, other clients' commits may delete entries for it, so that must end before the call does.
     await updateLease(replicas, lease, 'end', nextStepOf(replicas, { ...call, signal: undefined }))
@@ -108,14 +117,13 @@ async function updateLease(
  * Whether a key found by the scan needs a tombstone. One that's already deleted normally doesn't, because in-flight
  * loads for the prefix were blocked before the scan. Other caches' keys are left alone.
  *
- * @param isServerAway - true if a server is unreachable, since it may hold a value that's newer than the existing
- *   tombstone
+ * @param mayHaveNewer - true if a server that wasn't read may hold a value that's newer than the existing tombstone
  */
-function needsTombstone(space: KeySpace, name: string, { record, error }: RedisLookup, isServerAway: boolean): boolean {
+function needsTombstone(space: KeySpace, name: string, { record, error }: RedisLookup, mayHaveNewer: boolean): boolean {
   if (error !== undefined) return !mayBeInternalKey(name)
   // Delete the key even if no record was found, because the server that listed it may have just failed.
   if (record === undefined) return !mayBeInternalKey(name)
-  return record.isTombstone ? isServerAway && !mayBeInternalKey(name) : record.owner === space.owner
+  return record.isTombstone ? mayHaveNewer && !mayBeInternalKey(name) : record.owner === space.owner
 }
 
 /**
