@@ -24,9 +24,9 @@ const CYCLES = cases(1)
 const CACHE_KINDS = KINDS.includes('Redis') ? [...KINDS, 'a near cache'] : KINDS
 /**
  * In ms. On a busy machine a poll takes much of an interval, and few answers are old. The trial is then repeated with the
- * next interval.
+ * next interval, until the trials together have enough answers.
  */
-const INTERVALS = [100, 250, 600]
+const INTERVALS = [100, 250, 600, 250, 250, 600]
 /** Each process has more readers than its pool has connections. */
 const [READERS, CONNECTIONS] = [5, 2]
 const WRITES_PER_ROUND = 4
@@ -267,8 +267,8 @@ async function openProxy(database: Database): Promise<[FaultProxy, url: string]>
   return [proxy, url.href]
 }
 
-/** Runs a trial, expects no violations, and returns the counts that are too low for the trial to be meaningful. */
-async function runTrial(kind: string, interval: number, draw: Draw): Promise<[string, number][]> {
+/** Runs a trial, expects no violations, and returns the counts that show how meaningful it was. */
+async function runTrial(kind: string, interval: number, draw: Draw): Promise<Record<string, number>> {
   const database = await postgres.open(SCHEMA, FOLLOWED)
   const [[polls, pollsUrl], [loads, url]] = [await openProxy(database), await openProxy(database)]
   const history = new History(1.5 * interval)
@@ -298,17 +298,19 @@ async function runTrial(kind: string, interval: number, draw: Draw): Promise<[st
   expect.soft(history.faults().slice(0, 10), `seed ${SEED}`).toEqual([])
   expect(countSelects() - selectsBefore, 'the SELECTs that went the way of the cache').toBe(trial.cacheableSelects)
   expect(processes.flatMap(({ errors }) => errors)).toEqual([])
-  const counts = { hits: sumOf(({ hits }) => hits), waitsOutside: trial.waitsOutside, ...history.countOldAnswers() }
-  return Object.entries(counts).filter(([name, count]) => count < ENOUGH[name as keyof typeof counts])
+  return { hits: sumOf(({ hits }) => hits), waitsOutside: trial.waitsOutside, ...history.countOldAnswers() }
 }
 
 describe.runIf(HAS_POSTGRES)('cachedDriver under racing writes and failures', () => {
   const runs = CACHE_KINDS.flatMap((kind) => range(CYCLES).map((cycle) => [kind, cycle] as const))
   it.each(runs)('hits are at most 1.5 poll intervals stale and other reads fresh (%s, run %i)', async (kind, cycle) => {
     const draw = seededRandom(SEED * 1_000_003 + cycle * 100 + CACHE_KINDS.indexOf(kind))
-    let shortfalls: unknown[] = []
+    let shortfalls = Object.entries(ENOUGH)
     for (const interval of INTERVALS) {
-      shortfalls = await runTrial(kind, interval, draw)
+      const counts = await runTrial(kind, interval, draw)
+      shortfalls = shortfalls.flatMap(([name, needed]): typeof shortfalls =>
+        counts[name]! < needed ? [[name, needed - counts[name]!]] : [],
+      )
       if (shortfalls.length === 0) break
     }
     expect(shortfalls).toEqual([])
