@@ -334,8 +334,9 @@ describe.runIf(requireRedis())('after one of two servers misses deletes from a c
     await vi.waitFor(async () => {
       await application.get('busy')
       expect(onError).toHaveBeenCalledWith(expect.objectContaining({ code: 'MISSED_CHANGES' }))
+      // That event can come before the entries have been copied back.
+      expect(await doctor(lines)).toMatch(/^ok/)
     }, SOON)
-    expect(await doctor(lines)).toMatch(/^ok/)
     lines[1].begin(CUT)
     expect(await count(application)).toEqual(INTACT)
   })
