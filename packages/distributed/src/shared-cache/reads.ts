@@ -67,7 +67,8 @@ export class Reads<T> {
   }
 
   /**
-   * Records a read's hit. With `inheritTags`, if a loader made this read, adds the entry's tags to the value that the loader is computing.
+   * Records a read's hit. With `inheritTags`, if a loader made this read, adds the entry's tags to the value that the
+   * loader is computing.
    */
   passTags(found: Lookup | undefined): void {
     const { client, path } = this.entries
