@@ -13,7 +13,7 @@ import {
 } from '@mtaio/core/engine'
 import { removeChanged } from '../invalidation/changes.js'
 import { type Address, exactKeyOf, fingerprintOf } from '../keys/address.js'
-import { simpleKey } from '../keys/argument-key.js'
+import { NUMBER_SIGNATURE, simpleKey } from '../keys/argument-key.js'
 import { argumentsFrom, tokensOf } from '../keys/tokens.js'
 import { defaultNamespaceOf, type Owner } from '../names/owners.js'
 import { type Decorated, unlessUncacheable } from '../wrapper/decorated.js'
@@ -72,10 +72,12 @@ export class Reader {
     const decorated = this.#decorated
     const cache = decorated.source as Cache
     const key = owner.prefix + id
-    const fingerprint = typeof args[0] === 'string' ? owner.ofString : owner.ofNumber
+    const isString = typeof args[0] === 'string'
+    const fingerprint = isString ? owner.ofString : owner.ofNumber
     const hit = hits.fastHit(key, fingerprint)
     if (hit === undefined) {
-      const address = decorated.addressOf(self, args, owner)
+      const signature = isString ? owner.mark : owner.mark + NUMBER_SIGNATURE
+      const address: Address = { key, prefixLength: owner.prefix.length, signature }
       return readOrRun(new PinnedCall(decorated, cache, self, args, address), this.#loading)
     }
     if (scopes.inheritsTags) followResult(cache, key)
