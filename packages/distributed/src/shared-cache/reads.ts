@@ -1,7 +1,7 @@
 /**
  * Reads values through the near cache and renews sliding TTLs. Callers are responsible for counting hits and misses.
  */
-import { andThen, type MaybePromise, scopes } from '@mtaio/core/engine'
+import { andThen, FOREVER, hasOutdatedParts, type MaybePromise, scopes } from '@mtaio/core/engine'
 import type { Lookup, StoreCall, StoredEntry } from '../store/cache-store.js'
 import type { CallSettings } from './client.js'
 import { type Entries, WITH_VALUE } from './entries.js'
@@ -58,11 +58,12 @@ export class Reads<T> {
   }
 
   /**
-   * An entry is treated as stale while change data capture (CDC) for its database lags by more than `maxLag`, because
-   * an invalidation may be outstanding. Returns how many milliseconds the entry has been stale, or `undefined` if it
-   * can be served.
+   * An entry is treated as stale if it may have missed an invalidation: while change data capture (CDC) for its
+   * database lags by more than `maxLag`, or if its memoized parts now have other keys. Returns how many milliseconds
+   * the entry has been stale, or `undefined` if it can be served.
    */
   withheldFor({ tags }: StoredEntry): number | undefined {
+    if (hasOutdatedParts(tags)) return FOREVER
     return scopes.lag?.ageOf({ shared: this.entries.client, path: this.entries.path }, tags)
   }
 

@@ -7,6 +7,7 @@ import { checkKey, checkValue, tagsOf } from '../../input/entry-checks.js'
 import { valid } from '../../input/invalid.js'
 import { isRecord } from '../../input/predicates.js'
 import type { Prepared } from '../../options/options.js'
+import { hasOutdatedParts } from '../../runtime/scopes/part-tags.js'
 import type { Namespace } from '../store.js'
 import type { SyncTTLCache } from '../sync-cache.js'
 import { coreOf, type LocalCacheLike } from './core-of.js'
@@ -124,9 +125,10 @@ export function restore<T>(cache: LocalCacheLike<T>, from: CacheDump<T>): number
     const { serializer } = view.shared
     const stored = serializer ? serializer.serialize(view, key, value) : value
     const weighed = options.weight ?? view.weigh(key, stored)
-    return { view, left, checked: { key, value: stored, options, weight: weighed } }
+    const isUsable = left > 0 && !hasOutdatedParts(options.tags ?? [])
+    return { view, left, isUsable, checked: { key, value: stored, options, weight: weighed } }
   })
-  return prepared.filter(({ view, left, checked }) => left > 0 && addRestored(view, checked, left)).length
+  return prepared.filter(({ view, left, isUsable, checked }) => isUsable && addRestored(view, checked, left)).length
 }
 
 /** Stores a dumped entry unless its key exists. `left` is its remaining TTL in milliseconds. */

@@ -2,24 +2,26 @@
  * Internal tags that link a parent entry to the `withCache` results it was built from (its *parts*) when `inheritTags`
  * is on. Those results are invalidated by key, but a parent can only depend on tags.
  *
- * | Tag                     | Added to a parent that uses            | Invalidated by                     |
- * | ----------------------- | -------------------------------------- | ---------------------------------- |
- * | `mtaio:part-key:user:7` | The result `user:7`                    | A change to that result            |
- * | `mtaio:part-all:user`   | Any result with the key prefix `user`  | `cacheEvict` for all those results |
- * | `mtaio:part-any:user`   | Too many results to track individually | A change to any of those results   |
+ * | Tag                       | Added to a parent that uses            | Invalidated by                     |
+ * | ------------------------- | -------------------------------------- | ---------------------------------- |
+ * | `mtaio:part-2-key:user:7` | The result `user:7`                    | A change to that result            |
+ * | `mtaio:part-2-all:user`   | Any result with the key prefix `user`  | `cacheEvict` for all those results |
+ * | `mtaio:part-2-any:user`   | Too many results to track individually | A change to any of those results   |
  *
  * The result itself doesn't have these tags, so they don't slow down its hits. (The exception is a result that's stored
  * under another key, because a differently spelled call holds its own.) A writer must therefore change the
  * result before invalidating the tags. Otherwise, a parent could be rebuilt from the stale result between the two
  * steps.
  *
- * Don't rename these tags: they're stored in shared caches, whose entries survive upgrades.
+ * The number in these tags is the version of the results' keys. Parents survive upgrades in shared caches, so raise it
+ * whenever those keys change (see `hasOutdatedParts`).
  */
 
 const PREFIX = 'mtaio:part-'
-const KEY = 'mtaio:part-key:'
-const ALL = 'mtaio:part-all:'
-const ANY = 'mtaio:part-any:'
+const CURRENT_PREFIX = 'mtaio:part-2-'
+const KEY = 'mtaio:part-2-key:'
+const ALL = 'mtaio:part-2-all:'
+const ANY = 'mtaio:part-2-any:'
 
 /**
  * Keys are truncated to fit the Redis backend's limit on tag length, so keys with the same first 2,000 characters share
@@ -27,11 +29,16 @@ const ANY = 'mtaio:part-any:'
  */
 const MAX_KEY_LENGTH = 2000
 
-/** A non-enumerable property of `getEntry` results that holds the entry's internal `mtaio:part-*` tags. */
+/** A non-enumerable property of `getEntry` results that holds the entry's internal tags. */
 export const PART_TAGS: unique symbol = /* @__PURE__ */ Symbol.for('@mtaio/part-tags')
 
 export function isPartTag(tag: string): boolean {
   return tag.startsWith(PREFIX)
+}
+
+/** Whether an entry was built from results with keys of another version. No write would reach it, so it's a miss. */
+export function hasOutdatedParts(tags: readonly string[]): boolean {
+  return tags.some((tag) => isPartTag(tag) && !tag.startsWith(CURRENT_PREFIX))
 }
 
 /** Returns the internal tag that every change to the `withCache` result with this key invalidates. */
