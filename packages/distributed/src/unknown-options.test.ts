@@ -50,11 +50,13 @@ describe.each(Object.entries(SHARED))('%s', (_, create) => {
   it.each<[object, string]>([
     [{ name: 'users' }, refusalOf('name')],
     [{ nearCache: { negativeTtl: 1 } }, refusalOf('negativeTtl')],
+    [{ nearCache: { negativeTtl: 1 } }, 'leave it out'],
     [{ nearCache: { maxStaleness: '2s' } }, refusalOf('maxStaleness')],
     [{ codec: { id: 8, encode: String, decode: String } }, refusalOf('id')],
-    [{ codec: ['json', 'msgpack'] }, "codec must be 'msgpack', 'json' or"],
+    [{ codec: ['json', 'msgpack'] }, 'not a list: pass the first'],
     [{ compression: { threshold: 100 } }, 'compression must be true or false'],
     [{ encryption: { keys: [{ id: 'a', key: KEY }], acceptPlain: true } }, 'write [newKey, oldKey]'],
+    [{ encryption: { keys: [{ id: 'a', key: KEY }], acceptPlain: true } }, 'first rewrite your entries'],
   ])('refuses invalid setting %#, and shows no key', async (options, message) => {
     const error = await create(options).catch((error) => error)
     expect(error).toBeInstanceOf(CacheConfigError)

@@ -74,6 +74,11 @@ export function checkCodecOptions({
   classes,
   compression = false,
 }: CodecOptions): CheckedCodecOptions {
+  if (Array.isArray(codec)) {
+    throw new CacheConfigError(
+      'codec must be one codec, not a list: pass the first. If a later one is a custom codec, first rewrite your entries as the upgrade guide shows',
+    )
+  }
   const isCodec = typeof codec === 'string' ? codec === 'msgpack' || codec === 'json' : isCustomCodec(codec)
   valid(isCodec, 'codec', "'msgpack', 'json' or an object with encode and decode", codec)
   // Records don't say which custom codec wrote them, so a number can't keep two codecs apart.

@@ -56,7 +56,9 @@ export class Encryption {
    */
   constructor(keys: EncryptionKey | readonly EncryptionKey[] | undefined) {
     if (isRecord(keys)) {
-      throw new CacheConfigError('encryption must be a key or an array of keys, not an object: write [newKey, oldKey]')
+      throw new CacheConfigError(
+        'encryption must be a key or an array of keys, not an object: write [newKey, oldKey]. If you use `acceptPlain`, first rewrite your entries as the upgrade guide shows',
+      )
     }
     for (const secret of keys === undefined ? [] : [keys].flat().flatMap(secretsIn)) {
       if (!types.isUint8Array(secret) || secret.length !== 32) {
@@ -110,7 +112,7 @@ export class Encryption {
     if (seal === undefined) {
       if (!this.isOn) return undefined
       const why =
-        'it is not encrypted: a client without `encryption` wrote it; use another `namespace` when you switch encryption on'
+        'it is not encrypted: a client without `encryption` wrote it; to switch encryption on, start empty in another `namespace`, or if you used `acceptPlain`, rewrite your entries as the upgrade guide shows'
       throw unreadable(key, why)
     }
     const keys = this.keysFrom(seal.subarray(0, SOURCE_BYTES), key)
