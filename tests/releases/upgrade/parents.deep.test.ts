@@ -8,7 +8,7 @@ import { tempPath } from '#kit/clients/cache-files.js'
 import { requireRedis, startRedisServer } from '#kit/servers/redis-server.js'
 import { type OldBuild, oldBuild } from '../old-build.js'
 
-const OPTIONS = { inheritTags: true, defaultTtl: '1h' }
+const OPTIONS = { inheritTags: true, defaultTtl: '1h', loading: { staleWhileRevalidate: '1h' } }
 const PAGES = {
   number: [7],
   string: ['8'],
@@ -41,6 +41,7 @@ function pagesOn(cache: any, wrap: any, name: string) {
 async function fillWithOldRelease(cache: any): Promise<void> {
   await pagesOn(cache, old.decorators.memoize, 'Ada').readAll()
   await cache.set('unrelated', 'kept', { tags: ['own'] })
+  await cache.expire('object')
 }
 
 async function expectFreshPages(cache: any): Promise<void> {
