@@ -4,7 +4,7 @@ import { type DeployClient, DeployTraffic } from '#kit/clients/deploy-traffic.js
 import { openCacheWithFixedIds } from '#kit/clients/open-cache.js'
 import { startNodes } from '#kit/servers/started-nodes.js'
 import { ALL_BYSTANDERS, countBystanders } from '#kit/simulated/bystanders.js'
-import { delayCommands, recordCommands } from '#kit/simulated/commands.js'
+import { delayCommands, interceptCommands, recordCommands } from '#kit/simulated/commands.js'
 import { recordEvents } from '#kit/simulated/events.js'
 import { entriesOn, manyEntries, notesOn, onStandalone, recordOn } from '#kit/simulated/standalone.js'
 import { inVirtualTime, type Testbed } from '#kit/simulated/virtual-time.js'
@@ -236,6 +236,28 @@ it("a steady cache doesn't write its list again, and reads it only with the note
     expect(commands.length).toBeGreaterThan(10)
     expect(commands.filter((command) => !/^MGET.*stand-in/.test(String(command)))).toEqual([])
   }))
+
+it.each([
+  ['"n2:1"', '"n3:1"'],
+  ['"generation":0', '"generation":1'],
+])('a list in which %s arrives as %s is ignored', (intact, damaged) =>
+  onStandalone({ servers: 2 }, async ({ client: { set }, cache, first, keepBusy }) => {
+    await keepBusy(cache, 2000)
+    const before = set.lists.stored
+    let damagedReplies = 0
+    const damage = (value: unknown): unknown => {
+      if (Array.isArray(value)) return value.map(damage)
+      const text = value instanceof Uint8Array ? Buffer.from(value).toString('latin1') : ''
+      if (!text.includes('"wishedAt"') || !text.includes(intact) || damagedReplies++ > 0) return value
+      return Buffer.from(text.replace(intact, damaged), 'latin1')
+    }
+    interceptCommands(first, /\{notes\}servers/, (command, execute) => damage(execute(command)) as any)
+    await keepBusy(cache, 10_000)
+    expect(damagedReplies).toBeGreaterThan(0)
+    expect(set.lists.stored).toEqual(before)
+    expect(set.all.map(({ id }) => id)).toEqual(['n1:1', 'n2:1'])
+  }),
+)
 
 describe('repair()', () => {
   it.each([1, 2])('completes addNode and removeNode with a replicationFactor of %i', (replicationFactor) =>

@@ -14,6 +14,7 @@
  * A step is announced so far ahead that every client reads it in time. Calls pause just before it. Any client then
  * completes it, and requests a resync, which fills the keys' new replicas and empties their former ones.
  */
+import { murmur3 } from '../../store/hash.js'
 
 export interface ServerList {
   /** The servers' IDs, sorted. */
@@ -70,10 +71,16 @@ export function describeList({ ids, replicationFactor }: ServerList): string {
   return `${ids.join(', ')} with a replicationFactor of ${replicationFactor}`
 }
 
-/** Parses the content of a server's document. Returns `undefined` if it's missing or malformed. */
+/** Returns the content of a server's document. It has a checksum, because one flipped bit could remove a server. */
+export function contentFor({ stored, self }: ListCopy): ListCopy & { readonly checksum: number } {
+  return { stored, self, checksum: murmur3(JSON.stringify([stored, self]), 0) }
+}
+
+/** Parses the content of a server's document. Returns `undefined` if it's missing or corrupt. */
 export function listCopyIn(content: unknown): ListCopy | undefined {
-  const copy = content as Partial<ListCopy> | null | undefined
-  const { list, next, wish, generation, since, wishedAt } = copy?.stored ?? {}
+  const copy = content as Partial<ListCopy & { checksum: number }> | null | undefined
+  if (!copy || copy.checksum !== contentFor(copy as ListCopy).checksum) return undefined
+  const { list, next, wish, generation, since, wishedAt } = copy.stored ?? {}
   const isList = (each: ServerList | undefined): boolean =>
     Array.isArray(each?.ids) && each.replicationFactor >= 1 && each.replicationFactor <= each.ids.length
   const hasLists = isList(list) && (!next || isList(next.list)) && (!wish || isList(wish))

@@ -6,6 +6,7 @@ import { LONG_AGO } from '@mtaio/core/engine'
 import { createResolvedNote, type MissedWriteNote, restartNoteFor } from '../../format/note.js'
 import {
   afterStep,
+  contentFor,
   isSameList,
   LIST_LEASE,
   listCopyIn,
@@ -209,7 +210,7 @@ export class ListChanger {
       lists.learn(server, latest)
       if (!outranks(lists.stored!, latest?.stored)) return undefined
       latest = { stored: lists.stored!, self: lists.idOf(server) }
-      return { content: latest, ttl: 0 }
+      return { content: contentFor(latest), ttl: 0 }
     })
     if (error === undefined) lists.learn(server, latest)
     return error === undefined
