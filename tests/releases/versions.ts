@@ -26,6 +26,7 @@ export const COMMITS = {
   '1.19.2': '33f047e',
   '1.19.3': '2848df9',
   '1.19.4': 'cd09c2b',
+  '2.0.0': 'ab1916e',
 } as const
 
 export type ReleaseVersion = keyof typeof COMMITS
