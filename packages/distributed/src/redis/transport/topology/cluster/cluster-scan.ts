@@ -117,7 +117,7 @@ export class ClusterScan {
       const address = position.halfDone[slot] ?? map.ownerOf(slot)
       if (address === undefined) throw this.unsettledError(`slot ${slot} has no master`)
       const server = this.cluster.serverAt(address)
-      const ownership = await this.readOwnership(server, options).catch((error: CacheError) => {
+      const ownership = await this.readOwnership(server, position, options).catch((error: CacheError) => {
         if (position.halfDone[slot] === undefined || !isTransient(error)) throw error
         // The server that this slot was migrating to is unavailable. If it's still a master, throw so that the caller
         // can retry. Otherwise, retrying would never succeed, so continue and rescan the slot on its current owner.
@@ -126,11 +126,9 @@ export class ClusterScan {
       })
       const held = ownership === undefined ? 0n : position.left & completableBy(ownership, address, position)
       if (ownership !== undefined && (held & slotsFrom(slot)) !== 0n) {
-        const { id, migrating } = ownership
-        if (migrating === undefined && map.masters.length > 1) position.secondRound ??= 'due'
         return {
           address,
-          id,
+          id: ownership.id,
           connectionCount: server.connectionCount,
           runId: position.futilePasses > 0 ? await this.readRunId(server, options) : undefined,
           cursor: '0',
@@ -159,7 +157,7 @@ export class ClusterScan {
     let answers: [Reply, SlotOwnership]
     try {
       const page = tracker.request(server, ['SCAN', pass.cursor, ...filters], halfway)
-      answers = await Promise.all([page, this.readOwnership(server, halfway)])
+      answers = await Promise.all([page, this.readOwnership(server, position, halfway)])
     } catch (error) {
       if (!isTransient(error) || (await this.cluster.readMap(options)).masters.includes(pass.address)) throw error
       endPass(position, 0n)
@@ -189,18 +187,23 @@ export class ClusterScan {
     return /^run_id:(\w+)/m.exec(textOf(info))?.[1]
   }
 
-  private async readOwnership(server: Server, options: SendOptions): Promise<SlotOwnership> {
+  /** If CLUSTER NODES is unavailable, this uses the slot map instead, and adds a second round to `position`. */
+  private async readOwnership(server: Server, position: ScanPosition, options: SendOptions): Promise<SlotOwnership> {
     const { tracker } = this.context
     try {
       const reply = this.isNodesForbidden ? '' : await tracker.request(server, ['CLUSTER', 'NODES'], options)
       const ownership = parseSlotOwnership(textOf(reply), server.name)
       if (ownership !== undefined) return ownership
+      this.isNodesForbidden = true
     } catch (error) {
       const failure = error as CacheError
       if (isSetupError(failure) || (!isForbidden(failure) && failure.code !== 'ERR')) throw error
+      // A hosted service also replies with a generic ERR to temporary failures, so ask again after one.
+      if (isForbidden(failure)) this.isNodesForbidden = true
     }
-    this.isNodesForbidden = true
-    return slotOwnershipIn(await readSlotMap(server, options, tracker), server.name)
+    const map = await readSlotMap(server, options, tracker)
+    if (map.masters.length > 1) position.secondRound ??= 'due'
+    return slotOwnershipIn(map, server.name)
   }
 
   private unsettledError(why: string): CacheConnectionError {

@@ -5,6 +5,7 @@ import { Cluster } from 'ioredis'
 import { Cluster as ValkeyCluster } from 'iovalkey'
 import { createCluster } from 'redis'
 import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest'
+import { ProxiedTopology } from '#kit/faults/proxied-topology.js'
 import {
   closeAfterTest,
   freePort,
@@ -241,6 +242,25 @@ describe.runIf(requireRedis())('connected to a three-master Redis Cluster, the t
     const migration = await cluster.beginMigration(slot, cluster.masters[2]!)
     expect(await opened.scan(['COUNT', '1000'], (page) => page === 0 && migration.moveKeys())).toEqual(keys)
     await migration.finish()
+  })
+
+  it.each([1, 6])('adds a round to only one scan if CLUSTER NODES number %i gets a generic ERR', async (failing) => {
+    const proxies = await ProxiedTopology.open(cluster.masters)
+    closeAfterTest(() => proxies.close())
+    let lookups = 0
+    let pages = 0
+    // Each of the three masters is asked for its slots before its only page, and again with it.
+    proxies.intercept = ([name, subcommand]) => {
+      if (name === 'SCAN') pages++
+      return subcommand === 'NODES' && ++lookups === failing ? { error: 'ERR internal error' } : undefined
+    }
+    const opened = openTransport(proxies.addresses[0])
+    const countPages = async () => {
+      pages = 0
+      await opened.scan(['COUNT', '1000'])
+      return pages
+    }
+    expect([await countPages(), await countPages()]).toEqual([6, 3])
   })
 
   it('scans every key even if no connection lasts for a whole pass', async () => {
