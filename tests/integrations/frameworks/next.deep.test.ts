@@ -93,6 +93,7 @@ async function revalidate(server: string, query: string): Promise<void> {
   const before = await settled(server, '/witness')
   await read(server, `/revalidate?${query}&witness`)
   await expect.poll(() => read(server, '/witness'), PATIENCE).not.toBe(before)
+  await read(server, '/api/revalidated')
 }
 
 async function stateOf(server: string, path: string): Promise<string | null> {
@@ -209,6 +210,8 @@ describe.each(KINDS)('Next.js servers over %s', (kind) => {
     expect([await read(last, path), await read(first, path)]).toEqual([before, before])
     await read(last, `/${revalidation}`)
     await expect.poll(() => read(first, path), PATIENCE).not.toBe(before)
+    // A revalidation's later steps also expire what was rendered after its first.
+    await read(last, '/api/revalidated')
     const after = await settled(first, path)
     expect([await read(last, path), await read(first, path)]).toEqual([after, after])
   })
@@ -360,7 +363,7 @@ describe.runIf(KINDS.includes('Redis'))('Next.js servers that share one Redis', 
     }
     const before = await bytesOf('early')
     await revalidate(first, `tag=${many(1000, 't')}`)
-    // That revalidation's first step refreshes `/witness`. Its later steps must not count toward the next measurement.
+    // That revalidation's background work must not count toward the next measurement.
     const movedInASecond = async () => {
       const start = await moved()
       await sleep(1000)
