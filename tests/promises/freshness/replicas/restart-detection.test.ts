@@ -174,6 +174,19 @@ describe('a root marker without a run ID', () => {
       await (isDown ? expect(read).rejects.toBeInstanceOf(CacheConnectionError) : expect(read).resolves.toBeUndefined())
     }),
   )
+
+  it("isn't trusted after a restart if it was evicted, and only its backup is left", () =>
+    inVirtualTime({ servers: 2 }, async (testbed) => {
+      await storeAlone(testbed, ['n1:1', 'n2:1'])
+      const [restarted, other] = testbed.nodes
+      other.execute(['DEL', 'mtaio:key'])
+      expect(restarted.execute(['DEL', 'mtaio#//space'])).toBe(1)
+      restarted.restartWithAllData()
+      const { cache } = testbed.client('new')
+      // A write restores the marker from its backup.
+      await cache.set('other', 'value')
+      expect(await cache.get('key')).toBeUndefined()
+    }))
 })
 
 describe('if INFO has no run ID', () => {

@@ -2,7 +2,8 @@
 import { expect, it } from 'vitest'
 import { delayCommands, interceptCommands } from '#kit/simulated/commands.js'
 import { recordEvents } from '#kit/simulated/events.js'
-import { failOnlyAtDeadlines, onStandalone, recordOn } from '#kit/simulated/standalone.js'
+import { failOnlyAtDeadlines, manyEntries, onStandalone, recordOn } from '#kit/simulated/standalone.js'
+import { Placement } from '../../../../packages/distributed/src/redis/replicas/placement.js'
 import { repair } from '../../../../packages/distributed/src/redis/replicas/repair/repair.js'
 
 it.each(['set', 'add'] as const)(
@@ -97,6 +98,29 @@ it('repair() waits while a slow fallback server hands off the values of a writer
     await repair(testbed.client('operator').set)
     expect([first, second, third].map((node) => recordOn(node, '{key}added'))).toEqual(['value', 'value', '<none>'])
   }))
+
+// The scan visits the servers in order, so it finds the copy before, between, or after the replicas' tombstones.
+it.each(['n1:1', 'n2:1', 'n3:1'])(
+  "a value on the fallback server %s doesn't return after deleteByPrefix, although its replicas have older tombstones",
+  (fallback) =>
+    onStandalone({ servers: 3 }, async ({ testbed, cache, open, keepBusy }) => {
+      const placement = new Placement(testbed.nodes.map(({ id }) => id))
+      const key = [...manyEntries(20).keys()].find((name) => placement.order(name)[2] === fallback)!
+      await cache.set(key, 'old')
+      await cache.delete(key)
+      const writer = open('writer')
+      await writer.start()
+      for (const id of placement.order(key, 2)) testbed.network.cut('writer', id, 'both')
+      await keepBusy(writer, 3000)
+      await writer.set(key, 'new')
+      expect(recordOn(testbed.node(fallback), key)).toBe('new')
+
+      await cache.deleteByPrefix('entry ')
+      testbed.network.heal()
+      await keepBusy(writer, 5000)
+      expect([await writer.get(key), await open().get(key)]).toEqual([undefined, undefined])
+    }),
+)
 
 it('a strict quorum never writes to a fallback server', () =>
   onStandalone({ servers: 3, quorum: 'strict' }, async ({ cache, first, second, third }) => {

@@ -2,7 +2,15 @@
 import { describe, expect, it } from 'vitest'
 import { ALL_BYSTANDERS, countBystanders } from '#kit/simulated/bystanders.js'
 import { delayCommands, interceptCommands, recordCommands, rejectCommands } from '#kit/simulated/commands.js'
-import { KEY_READS, KEY_WRITES, NOTE_POLLS, onStandalone, recordOn } from '#kit/simulated/standalone.js'
+import {
+  entriesOn,
+  KEY_READS,
+  KEY_WRITES,
+  manyEntries,
+  NOTE_POLLS,
+  onStandalone,
+  recordOn,
+} from '#kit/simulated/standalone.js'
 import { repair } from '../../../../packages/distributed/src/redis/replicas/repair/repair.js'
 
 /** The bystanders and `key`. */
@@ -87,6 +95,33 @@ it.each(['this client', 'another client'])("rejects after ten seconds if %s can'
     expect(await testbed.durationOf(rejection)).toBeCloseTo(10_200, -3)
   }),
 )
+
+it("rejects while a lagging replica has an entry's only copy, and copies it once the writes pause", () =>
+  onStandalone({ servers: 2, readQuorum: 2 }, async ({ testbed, cache, first, second, open, repair }) => {
+    const entries = manyEntries(30)
+    await cache.setMany(entries)
+    await cache.close()
+    await testbed.sleep(6000)
+    delayCommands(second, () => true, 70)
+    first.execute(['DEL', 'mtaio:entry 0'])
+    const writer = open('writer')
+    let isWriting = true
+    const keepWriting = async (): Promise<void> => {
+      for (; isWriting; await testbed.sleep(100)) writer.set('{key}traffic', 'value').catch(() => undefined)
+    }
+    const writing = keepWriting()
+    await testbed.sleep(2000)
+
+    await expect(repair()).rejects.toMatchObject({
+      code: 'CATCHING_UP',
+      message: expect.stringContaining('pause their writes'),
+    })
+    expect(entriesOn(second)).toHaveLength(30)
+    isWriting = false
+    await writing
+    await repair()
+    expect([entriesOn(first).length, await open().getMany(entries.keys())]).toEqual([30, entries])
+  }))
 
 it('rejects if a resync makes no progress', () =>
   onStandalone({ servers: 2 }, async ({ client, first, second }) => {

@@ -1,13 +1,16 @@
 /** While a deploy changes the server list, no read is stale, each race has one winner, and no session is lost. */
-import { describe, expect, it } from 'vitest'
+import { CacheConnectionError } from '@mtaio/exceptions'
+import { describe, expect, it, vi } from 'vitest'
 import { type DeployClient, DeployTraffic } from '#kit/clients/deploy-traffic.js'
 import { openCacheWithFixedIds } from '#kit/clients/open-cache.js'
+import { allowUnconfirmed } from '#kit/clients/unconfirmed.js'
 import { startNodes } from '#kit/servers/started-nodes.js'
 import { ALL_BYSTANDERS, countBystanders } from '#kit/simulated/bystanders.js'
-import { delayCommands, interceptCommands, recordCommands } from '#kit/simulated/commands.js'
+import { delayCommands, interceptCommands, recordCommands, rejectCommands } from '#kit/simulated/commands.js'
 import { recordEvents } from '#kit/simulated/events.js'
 import { entriesOn, manyEntries, notesOn, onStandalone, recordOn } from '#kit/simulated/standalone.js'
 import { inVirtualTime, type Testbed } from '#kit/simulated/virtual-time.js'
+import { isSameList } from '../../../../packages/distributed/src/redis/format/server-list.js'
 import { repair } from '../../../../packages/distributed/src/redis/replicas/repair/repair.js'
 
 /** The numbers of the servers, and the `replicationFactor` unless it's the default. */
@@ -31,6 +34,7 @@ describe.each<[string, List, List]>([
   ['adds a server', ['12'], ['123']],
   ['adds two servers', ['12'], ['1234']],
   ['adds a second server', ['1'], ['12']],
+  ['adds a second server without replication', ['1'], ['12', 1]],
   ['adds a server without replication', ['12', 1], ['123', 1]],
   ['removes a server', ['123'], ['12']],
   ['removes one of two servers', ['12'], ['2']],
@@ -70,6 +74,27 @@ it("reordering the servers isn't a change", () =>
     await traffic.begin(caches[0]!)
     await runFor(testbed, traffic, caches, 3)
     expect([traffic.rejections, errors]).toEqual([0, []])
+  }))
+
+it('a client with a longer list follows a long-running client of one server, and reports the difference once', () =>
+  inVirtualTime({ servers: 2 }, async (testbed) => {
+    const entries = manyEntries(30)
+    const readFor = async (duration: number, caches: DeployClient[]): Promise<void> => {
+      for (let seconds = 0; seconds < duration; seconds += 20) {
+        for (const cache of caches) expect(await cache.getMany(entries.keys())).toEqual(entries)
+        await testbed.sleep(20_000)
+      }
+    }
+    const old = start(testbed, ['1']).cache
+    const oldEvents = recordEvents(old)
+    await old.setMany(entries)
+    // By then, the server only shows that it's used alone if the client has renewed that sign.
+    await readFor(160, [old])
+    const { cache } = start(testbed, ['12', 1])
+    const { errors } = recordEvents(cache)
+    await readFor(240, [cache, old])
+    const message = expect.stringMatching(/uses the nodes n1:1 with .* was given n1:1, n2:1 with/)
+    expect([errors, oldEvents.errors]).toMatchObject([[{ code: 'OTHER_NODES', message }], []])
   }))
 
 it.each<[string, List, List]>([
@@ -138,6 +163,29 @@ it("a server isn't removed while the remaining one has missed a delete", () =>
     await Promise.all([alone.start(), keepBusy(open(), 10_000)])
     expect([await alone.get('key'), notesOn(first)]).toEqual([undefined, []])
     await keepBusy(alone, 100)
+  }))
+
+it("adding a server waits while another has missed deletes, and doesn't revive them", () =>
+  inVirtualTime({ servers: 3 }, async (testbed) => {
+    const entries = manyEntries(30)
+    const deleted = [...manyEntries(15).keys()]
+    const old = start(testbed, ['12']).cache
+    await old.setMany(entries)
+    await testbed.sleep(100)
+    testbed.node('n1:1').goDown()
+    await old.deleteMany(deleted)
+    await old.close()
+    await testbed.sleep(600_000)
+    testbed.node('n1:1').comeBack()
+
+    const { cache, set, usedIds } = start(testbed, ['123'])
+    const expected = new Map([...entries].map(([key, value]) => [key, deleted.includes(key) ? undefined : value]))
+    for (const id of idsOf(['12'])) rejectCommands(testbed.node(id), /^SCAN/, 'ERR try later')
+    for (let seconds = 0; seconds < 60; seconds += 2) await Promise.all([cache.get('absent'), testbed.sleep(2000)])
+    expect(usedIds()).toEqual(idsOf(['12']))
+    testbed.endFailures()
+    await repair(set)
+    expect([usedIds(), await cache.getMany(entries.keys())]).toEqual([idsOf(['123']), expected])
   }))
 
 describe('a removal while a remaining server awaits a resync', () => {
@@ -229,6 +277,27 @@ it("a cache's first client stores its list, even if it closes at once", () =>
     for (const { engine } of testbed.nodes) expect(engine.keys()).toContain('mtaio#//{notes}servers')
   }))
 
+it("a replica that only a queued delete has reached isn't taken for the only server", () =>
+  inVirtualTime({ servers: 2 }, async (testbed) => {
+    const [reached, other] = [testbed.node('n1:1'), testbed.node('n2:1')]
+    // Without INFO, the client stores neither the list nor a run ID. Only the other server's format check finishes,
+    // which is enough to send the queued delete.
+    delayCommands(reached, /^(INFO|SCAN)/, Number.POSITIVE_INFINITY)
+    delayCommands(other, /^(INFO|EVAL)/, Number.POSITIVE_INFINITY)
+    const early = start(testbed, ['12'])
+    await expect(early.cache.deleteByTag('tag')).rejects.toBeInstanceOf(CacheConnectionError)
+    await testbed.sleep(5000)
+    early.process.die()
+    expect([reached, other].map(({ engine }) => engine.keys().includes('mtaio#//space'))).toEqual([true, false])
+    testbed.endFailures()
+
+    const { cache } = start(testbed, ['12'])
+    const { codes } = recordEvents(cache)
+    await cache.set('key', 'new')
+    await testbed.sleep(100)
+    expect([recordOn(reached), recordOn(other), codes]).toEqual(['new', 'new', []])
+  }))
+
 it("a steady cache doesn't write its list again, and reads it only with the notes", () =>
   onStandalone({ servers: 2 }, async ({ cache, first, keepBusy }) => {
     const commands = recordCommands(first, /\{notes\}servers/)
@@ -284,6 +353,51 @@ describe('repair()', () => {
       expect([recordOn(third), await countBystanders(openOnly(third))]).toEqual(['old', ALL_BYSTANDERS])
     }))
 
+  it('waits for a step that was announced before a rollback, so that later processes need not', () =>
+    onStandalone({ servers: 3, losesBystanders: 'they are counted here' }, async ({ testbed, cache, keepBusy }) => {
+      await cache.close()
+      await repair(start(testbed, ['12']).set)
+      const deployed = start(testbed, ['123'])
+      while (deployed.set.lists.stored?.next === undefined) await keepBusy(deployed.cache, 500)
+      await keepBusy(deployed.cache, 500)
+      deployed.process.die()
+
+      const operator = start(testbed, ['12'])
+      await repair(operator.set)
+      operator.process.die()
+      testbed.node('n3:1').goDown()
+      await testbed.sleep(600_000)
+      expect(await countBystanders(start(testbed, ['12']).cache)).toEqual(ALL_BYSTANDERS)
+    }))
+
+  it.each([1, 2])(
+    "doesn't revive entries from their former servers after the tombstones have expired (replicationFactor %i)",
+    (replicationFactor) =>
+      inVirtualTime({ servers: 3 }, async (testbed) => {
+        const keys = [...manyEntries(30).keys()]
+        const old = start(testbed, ['12', replicationFactor]).cache
+        await old.setMany(manyEntries(30))
+        await old.close()
+        const deployed = start(testbed, ['123', replicationFactor])
+        const { lists } = deployed.set
+        // Block the last step's resync, which would remove the former servers' copies.
+        while (!isSameList(lists.stored?.list, lists.wanted)) {
+          if (isSameList(lists.stored?.next?.list, lists.wanted))
+            for (const node of testbed.nodes) rejectCommands(node, /^SCAN/, 'ERR try later')
+          await Promise.all([deployed.cache.get('absent').catch(allowUnconfirmed), testbed.sleep(1000)])
+        }
+        await deployed.cache.deleteMany(keys)
+        await deployed.cache.close()
+        await testbed.sleep(600_000)
+        testbed.endFailures()
+        expect(testbed.nodes.flatMap(entriesOn)).not.toEqual([])
+
+        const { cache, set } = start(testbed, ['123', replicationFactor])
+        await repair(set)
+        expect(new Set((await cache.getMany(keys)).values())).toEqual(new Set([undefined]))
+      }),
+  )
+
   it('rejects while a client with the old list is active', () =>
     inVirtualTime({ servers: 3 }, async (testbed) => {
       const traffic = new DeployTraffic()
@@ -317,4 +431,18 @@ it('addNode and removeNode reject a duplicate, an unknown server, and a list tha
   cache.addNode(unused!)
   cache.removeNode(used!)
   expect(cache.nodes).toEqual(['server1', 'server2'])
+})
+
+it("addNode logs in to the new server with the cache's password", async () => {
+  const [used, added] = await startNodes(2, { password: 'secret' })
+  const cache = openCacheWithFixedIds([used!], { password: 'secret', operationTimeout: 60 })
+  recordEvents(cache)
+  await cache.start()
+  cache.addNode(added!.address)
+  // This connects to the new server right away, but then waits for other clients to see the new list.
+  const controller = new AbortController()
+  const repairing = cache.repair({ signal: controller.signal }).catch(() => undefined)
+  await vi.waitFor(() => expect(added!.getStats().items).toBeGreaterThan(0), { timeout: 20_000 })
+  controller.abort()
+  await repairing
 })
