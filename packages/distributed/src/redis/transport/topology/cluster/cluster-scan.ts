@@ -189,21 +189,29 @@ export class ClusterScan {
 
   /** If CLUSTER NODES is unavailable, this uses the slot map instead, and adds a second round to `position`. */
   private async readOwnership(server: Server, position: ScanPosition, options: SendOptions): Promise<SlotOwnership> {
-    const { tracker } = this.context
+    // A scan that has fallen back stays with the slot map, or migrations would seem to keep starting and ending.
+    const usesMap = this.isNodesForbidden || position.secondRound !== undefined
+    const ownership = usesMap ? undefined : await this.readNodes(server, options)
+    if (ownership !== undefined) return ownership
+    const map = await readSlotMap(server, options, this.context.tracker)
+    if (map.masters.length > 1) position.secondRound ??= 'due'
+    return slotOwnershipIn(map, server.name)
+  }
+
+  /** Returns what CLUSTER NODES shows, or `undefined` if it's unavailable. */
+  private async readNodes(server: Server, options: SendOptions): Promise<SlotOwnership | undefined> {
     try {
-      const reply = this.isNodesForbidden ? '' : await tracker.request(server, ['CLUSTER', 'NODES'], options)
+      const reply = await this.context.tracker.request(server, ['CLUSTER', 'NODES'], options)
       const ownership = parseSlotOwnership(textOf(reply), server.name)
-      if (ownership !== undefined) return ownership
-      this.isNodesForbidden = true
+      if (ownership === undefined) this.isNodesForbidden = true
+      return ownership
     } catch (error) {
       const failure = error as CacheError
       if (isSetupError(failure) || (!isForbidden(failure) && failure.code !== 'ERR')) throw error
-      // A hosted service also replies with a generic ERR to temporary failures, so ask again after one.
+      // A hosted service also replies with a generic ERR to temporary failures, so the next scan asks again.
       if (isForbidden(failure)) this.isNodesForbidden = true
+      return undefined
     }
-    const map = await readSlotMap(server, options, tracker)
-    if (map.masters.length > 1) position.secondRound ??= 'due'
-    return slotOwnershipIn(map, server.name)
   }
 
   private unsettledError(why: string): CacheConnectionError {

@@ -263,6 +263,25 @@ describe.runIf(requireRedis())('connected to a three-master Redis Cluster, the t
     expect([await countPages(), await countPages()]).toEqual([6, 3])
   })
 
+  it.each([2, 3])('scans a migrating slot if one in %i CLUSTER NODES gets a generic ERR', async (period) => {
+    const proxies = await ProxiedTopology.open(cluster.masters)
+    closeAfterTest(() => proxies.close())
+    let lookups = 0
+    proxies.intercept = ([, subcommand]) =>
+      subcommand === 'NODES' && ++lookups % period === 0 ? { error: 'ERR internal error' } : undefined
+    const opened = openTransport(proxies.addresses[0])
+    const { tag, slot } = await tagOn(cluster, cluster.masters[0]!)
+    const keys = keysOf(100, tag)
+    await fill(opened, keys)
+    const migration = await cluster.beginMigration(slot, cluster.masters[2]!)
+    try {
+      expect(await opened.scan(['COUNT', '20'])).toEqual(keys)
+    } finally {
+      await migration.moveKeys()
+      await migration.finish()
+    }
+  })
+
   it('scans every key even if no connection lasts for a whole pass', async () => {
     const opened = openTransport(cluster.url)
     const keys = keysOf(300)
