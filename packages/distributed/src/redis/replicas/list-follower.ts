@@ -20,7 +20,7 @@ import {
 } from '../format/server-list.js'
 import type { ClusterClock } from '../per-server/clock/cluster-clock.js'
 import type { Timers } from '../per-server/clock/timers.js'
-import { readListCopy, wasUsedAlone } from '../per-server/documents/server-list.js'
+import { type PastUse, readListCopy, readPastUse } from '../per-server/documents/server-list.js'
 import type { Replica } from '../per-server/replica.js'
 import { isForbidden } from '../transport/errors.js'
 import { unconfirmedError } from './failures.js'
@@ -56,14 +56,16 @@ interface Reading {
   /** When the last successful read began, in ms of `ClusterClock.elapsed`. */
   at: number
   running?: Promise<void> | undefined
-  /** Whether the server has no copy, and shows signs of having been a cache's only server. */
-  wasAlone?: boolean
+  /** What the server showed at its first read, which matters if no server has a copy. */
+  pastUse?: PastUse | undefined
 }
 
 /** A client without a poll for notes rereads the list after this fraction of its lease. */
 const REREAD_AFTER = 0.75
 /** How often a waiting call checks whether it can proceed, in ms. */
 const CHECK_EVERY = 50
+/** A new cache's first write can reach a shard before the list does, but not by this many ms. */
+const FIRST_LIST_DELAY = 10_000
 
 function mostRemovalsFrom({ replicationFactor }: ServerList): number {
   return Math.max(1, replicationFactor - 1)
@@ -244,18 +246,18 @@ export class ListFollower {
   }
 
   async #read(server: Replica, reading: Reading): Promise<void> {
-    const { time, wanted, wantedFactor } = this.replicas
+    const { time, wanted } = this.replicas
     const startedAt = time.elapsed()
     const mayBeFirst = !this.hasRead(server) && wanted.length > 1
     // A Redis Cluster is always a cache's only node.
-    const [copy, wasAlone] =
+    const [copy, pastUse] =
       server.slotStrategy.kind === 'slotted'
         ? []
-        : await Promise.all([readListCopy(server), mayBeFirst && wasUsedAlone(server, wantedFactor > 1)])
+        : await Promise.all([readListCopy(server), mayBeFirst ? readPastUse(server) : undefined])
     reading.running = undefined
     if (copy instanceof Error && !isForbidden(copy)) return
     reading.at = startedAt
-    reading.wasAlone ||= wasAlone === true
+    reading.pastUse ??= pastUse
     this.learn(server, copy instanceof Error ? undefined : copy)
   }
 
@@ -264,11 +266,22 @@ export class ListFollower {
     const { wanted, deps } = this.replicas
     this.#isInUse = true
     if (this.stored === undefined && wanted.length > 1 && !deps.isVisitor) {
-      const alone = wanted.filter((server) => this.#readingOf(server).wasAlone)
+      const alone = wanted.filter((server) => this.#wasAlone(server))
       const list = alone.length === 1 ? { ids: [alone[0]!.id], replicationFactor: 1 } : this.wanted
       this.stored = this.#firstList(list)
     }
     this.follow()
+  }
+
+  /** Whether this seems to have been the cache's only server. */
+  #wasAlone(server: Replica): boolean {
+    const { wanted, wantedFactor, time } = this.replicas
+    const { pastUse } = this.#readingOf(server)
+    if (pastUse?.kind !== 'unreplicated') return pastUse?.kind === 'alone'
+    if (wantedFactor > 1) return true
+    // It may be one of this client's shards, and the others' entries would be discarded when they're added.
+    const areOthersUnused = wanted.every((each) => each === server || this.#readingOf(each).pastUse?.kind === 'unused')
+    return areOthersUnused && time.now() - pastUse.changedAt > FIRST_LIST_DELAY
   }
 
   #firstList(list: ServerList): StoredList {
