@@ -328,6 +328,26 @@ it.each([
   }),
 )
 
+it('a list that was stored without a checksum still places the entries', () =>
+  inVirtualTime({ servers: 3 }, async (testbed) => {
+    const entries = manyEntries(30)
+    const old = start(testbed, ['12', 1]).cache
+    await old.setMany(entries)
+    await old.close()
+    for (const id of idsOf(['12'])) {
+      const { engine } = testbed.node(id)
+      const stored = Buffer.from(engine.peek('mtaio#//{notes}servers')!).toString('latin1')
+      const unchecked = stored.replace(/,"checksum":-?\d+/, '')
+      expect(unchecked).not.toBe(stored)
+      engine.execute(['SET', 'mtaio#//{notes}servers', Buffer.from(unchecked, 'latin1')])
+    }
+
+    const { cache, set, usedIds } = start(testbed, ['123', 1])
+    expect(await cache.getMany(entries.keys())).toEqual(entries)
+    await repair(set)
+    expect([usedIds(), await cache.getMany(entries.keys())]).toEqual([idsOf(['123']), entries])
+  }))
+
 describe('repair()', () => {
   it.each([1, 2])('completes addNode and removeNode with a replicationFactor of %i', (replicationFactor) =>
     inVirtualTime({ servers: 3 }, async (testbed) => {

@@ -79,7 +79,9 @@ export function contentFor({ stored, self }: ListCopy): ListCopy & { readonly ch
 /** Parses the content of a server's document. Returns `undefined` if it's missing or corrupt. */
 export function listCopyIn(content: unknown): ListCopy | undefined {
   const copy = content as Partial<ListCopy & { checksum: number }> | null | undefined
-  if (!copy || copy.checksum !== contentFor(copy as ListCopy).checksum) return undefined
+  if (!copy) return undefined
+  // The first stored lists have no checksum. Ignoring one would look for its entries on the wrong servers.
+  if (copy.checksum !== undefined && copy.checksum !== contentFor(copy as ListCopy).checksum) return undefined
   const { list, next, wish, generation, since, wishedAt } = copy.stored ?? {}
   const isList = (each: ServerList | undefined): boolean =>
     Array.isArray(each?.ids) && each.replicationFactor >= 1 && each.replicationFactor <= each.ids.length
