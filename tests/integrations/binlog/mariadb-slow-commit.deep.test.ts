@@ -24,7 +24,8 @@ async function startBlog(stagedRows: number): Promise<MysqlServer> {
   return server
 }
 
-async function follow(server: MysqlServer, interval: string, cache: Cache = new TTLCache()) {
+/** On the faster clock, a commit can outlast the default TTL, and expiry would look like an invalidation. */
+async function follow(server: MysqlServer, interval: string, cache: Cache = new TTLCache({ defaultTtl: '1d' })) {
   const connect = () => mysql.createConnection(server.url('blog'))
   const follower = await followMysql(cache, { tables: { users: ['id'] }, connect, interval, maxLag: '1d' })
   onTestFinished(() => follower.close())
