@@ -188,6 +188,16 @@ describe.each([ONE_SERVER, TWO_REPLICAS, REDIS_CLUSTER])('overlapping forced loa
       expect(value).not.toBe('stale')
     }))
 
+  it.each([1, 2, 3, 10])("don't leave a stale fallback if they end behind %i of their client's expire calls", (count) =>
+    inScenario(deployment, async ({ cache, newClient }) => {
+      await cache.getOrSet('key', () => 'stale', KEPT_STALE)
+      const load = await beginLoad(cache, 'key', KEPT_STALE)
+      const expiries = Array.from({ length: count }, () => cache.expire('key'))
+      await Promise.all([...expiries, load.finish('new')])
+      await expect(newClient().getOrSet('key', fail, { staleIfError: '1h' })).rejects.toThrow('the database is down')
+    }),
+  )
+
   it("keep the later result if the earlier one's versions are dated ahead", () =>
     inScenario(deployment, async ({ cache, other }) => {
       // A `clear` dates its client's next versions a second ahead.

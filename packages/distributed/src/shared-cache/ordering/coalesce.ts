@@ -72,12 +72,14 @@ export function isOverwrite({ kind }: Request): boolean {
   return kind === 'set' || kind === 'delete' || kind === 'clean-up'
 }
 
-function canJoin(first: QueuedOperation, { request, call, isReady }: QueuedOperation, { write }: Draft): boolean {
+function canJoin(first: QueuedOperation, { request, call, isReady }: QueuedOperation, draft: Draft): boolean {
   if (request.kind === 'read') return isReady
   if (!isReady || call.consistency !== first.call.consistency) return false
   // A compare-and-set is certain to fail if an earlier operation in this group changes the value. In that case, include
-  // it so that it's rejected without a round trip. Otherwise, it must be sent separately.
-  if (request.kind === 'conditional') return request.hasRead && write.value !== 'same'
+  // it so that it's rejected without a round trip. Otherwise, it must be sent separately. So must one that follows
+  // `expire`, because a forced load relies on the store to remove the stale value.
+  if (request.kind === 'conditional')
+    return request.hasRead && draft.write.value !== 'same' && draft.staleSince === undefined
   // Don't merge `set` or `delete` into a read-modify-write, where conflicts with other clients could make it fail.
   return isOverwrite(first.request) || !isOverwrite(request)
 }
