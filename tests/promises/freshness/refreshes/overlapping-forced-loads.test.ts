@@ -210,6 +210,25 @@ describe.each([ONE_SERVER, TWO_REPLICAS, REDIS_CLUSTER])('overlapping forced loa
     }))
 })
 
+it('commits that are queued between expire calls conflict without a round trip each', () =>
+  inScenario(ONE_SERVER, async ({ cache, node }) => {
+    await cache.getOrSet('key', () => 'stale', { staleIfError: '1h' })
+    const transactions = Array.from({ length: 50 }, () => cache.transaction())
+    for (const txn of transactions) {
+      await txn.get('key')
+      await txn.set('key', 'new')
+    }
+    const writes = recordCommands(node, ENTRY_WRITE)
+    const calls = []
+    for (const txn of transactions) {
+      calls.push(cache.expire('key'), expect(txn.commit()).rejects.toMatchObject({ code: 'CONFLICT' }))
+      // Let the commit join the key's queue before the next call.
+      for (let step = 0; step < 60; step++) await Promise.resolve()
+    }
+    await Promise.all(calls)
+    expect(writes.length).toBeLessThan(5)
+  }))
+
 describe('a forced load', () => {
   it.each(['absent', 'deleted'])(
     "of a key that is %s doesn't change the key's state, and replaces an ordinary load's value",
