@@ -198,6 +198,18 @@ describe.each([ONE_SERVER, TWO_REPLICAS, REDIS_CLUSTER])('overlapping forced loa
     }),
   )
 
+  it.each([1, 2, 3, 10])("don't leave a stale fallback if they start together with %i expire calls", (count) =>
+    inScenario(deployment, async ({ cache, newClient }) => {
+      await cache.getOrSet('key', () => 'stale', KEPT_STALE)
+      const load = cache.getOrSet('key', () => 'new', KEPT_STALE)
+      await Promise.all([load, ...Array.from({ length: count }, () => cache.expire('key'))])
+      const value = await newClient()
+        .getOrSet('key', fail, { staleIfError: '1h' })
+        .catch(() => undefined)
+      expect(value).not.toBe('stale')
+    }),
+  )
+
   it("keep the later result if the earlier one's versions are dated ahead", () =>
     inScenario(deployment, async ({ cache, other }) => {
       // A `clear` dates its client's next versions a second ahead.

@@ -75,7 +75,7 @@ export function isOverwrite({ kind }: Request): boolean {
 function canJoin(first: QueuedOperation, { request, call, isReady }: QueuedOperation, draft: Draft): boolean {
   if (request.kind === 'read') return isReady
   if (!isReady || call.consistency !== first.call.consistency) return false
-  if (request.kind === 'conditional' && request.removesStale && draft.staleSince !== undefined) return false
+  if (request.kind === 'conditional' && request.isForced && draft.staleSince !== undefined) return false
   // A compare-and-set is certain to fail if an earlier operation in this group changes the value. In that case, include
   // it so that it's rejected without a round trip. Otherwise, it must be sent separately.
   if (request.kind === 'conditional') return request.hasRead && draft.write.value !== 'same'
