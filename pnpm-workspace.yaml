@@ -6,14 +6,12 @@ packages:
   - docs
   - scripts/typescript-7
 # An installation from a git URL runs the user's pnpm here. It must not fetch the version that package.json pins, which fails
-# behind a mirror without signatures. The first setting is that of pnpm 10, the second that of later versions.
-managePackageManagerVersions: false
+# behind a mirror without signatures.
 pmOnFail: ignore
-onlyBuiltDependencies:
-  - esbuild
-ignoredBuiltDependencies:
-  - es5-ext
-  - msgpackr-extract
+allowBuilds:
+  es5-ext: false
+  esbuild: true
+  msgpackr-extract: false
 # The root manifest is also read by npm, which does not know `workspace:`. See scripts/git-install/build.mjs.
 overrides:
   "mtaio>@mtaio/core": workspace:*
@@ -21,7 +19,5 @@ overrides:
   "mtaio>@mtaio/distributed": workspace:*
   "mtaio>@mtaio/exceptions": workspace:*
   "mtaio>@mtaio/policies": workspace:*
-  # pnpm installs optional peers of the workspace's own packages. The one test that needs this one installs it.
-  "@mtaio/distributed>better-sqlite3": "-"
   # This version of the driver depends on its own linter by mistake.
   "mysql2@3.0.0>eslint-config-prettier": "-"

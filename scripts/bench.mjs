@@ -1,12 +1,11 @@
 /**
  * `npm run bench -- NAME [options]` runs a benchmark: a folder of benchmarks/ (`local`), or one of its programs (`local/memoized`).
- * Without a name it lists them. Benchmarks run on Node 24 or later, because ratios depend on the version.
+ * Without a name it lists them.
  */
 import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { removeDeveloperSettings } from './lib/environment.mjs'
 import { become, prepare, root } from './lib/run.mjs'
-import { fastNode } from './lib/sqlite-node.mjs'
 
 const [name = '', ...options] = process.argv.slice(2)
 const program = name.includes('/') ? name : `${name}/run`
@@ -14,7 +13,7 @@ if (existsSync(join(root, 'benchmarks', `${program}.ts`))) {
   const peers = `benchmarks/${name.split('/')[0]}/peers`
   await prepare('@mtaio-private/benchmarks', existsSync(join(root, peers)) ? peers : undefined)
   removeDeveloperSettings()
-  become(fastNode(), ['--expose-gc', `benchmarks/dist/${program}.js`, ...options])
+  become(process.execPath, ['--expose-gc', `benchmarks/dist/${program}.js`, ...options])
 } else {
   const names = readdirSync(join(root, 'benchmarks')).filter((each) =>
     existsSync(join(root, 'benchmarks', each, 'run.ts')),

@@ -32,7 +32,7 @@ async function bundleDistributed(target) {
     bundle: true,
     splitting: true,
     platform: 'node',
-    target: 'node20',
+    target: 'node26',
     format: 'esm',
     tsconfig: 'tsconfig.json',
     alias: workspaceAlias,

@@ -18,18 +18,14 @@ concurrency:
 
 jobs:
   quick:
-    name: Types, lint and quick tests (Node ${{ matrix.node }})
+    name: Types, lint and quick tests
     runs-on: ubuntu-24.04
     timeout-minutes: 20
-    strategy:
-      fail-fast: false
-      matrix:
-        node: [20, 22, 24, 26]
     steps:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
-          node-version: ${{ matrix.node }}
+          node-version: 26
       # GitHub sets CI, which makes a test fail if its server is missing.
       - run: .ci/install redis-server postgresql
       - run: npm test
@@ -51,7 +47,7 @@ jobs:
           path: path with spaces
       - uses: actions/setup-node@v6
         with:
-          node-version: 22
+          node-version: 26
       - run: npm run demo
       # Without CI, the tests against Redis and PostgreSQL are skipped. The jobs on Linux run them.
       - run: env -u CI npm test
@@ -75,8 +71,7 @@ jobs:
           fetch-depth: 0
       - uses: actions/setup-node@v6
         with:
-          # The oldest supported major version. Most deep files run on Node 24 all the same.
-          node-version: 20
+          node-version: 26
       # .ci/install takes PostgreSQL 14 and 18, MySQL, and Valkey from conda-forge.
       - uses: mamba-org/setup-micromamba@v3
       # The tests of a full disk mount a small one in a user namespace. Ubuntu forbids that by default, and they would be skipped.

@@ -22,7 +22,7 @@ jobs:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
-          node-version: 22
+          node-version: 26
       - id: pages
         uses: actions/configure-pages@v6
       # Builds the site and checks its links.

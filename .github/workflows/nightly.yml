@@ -29,8 +29,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v6
         with:
-          # New library versions often drop older Node.js versions.
-          node-version: 24
+          node-version: 26
       - uses: mamba-org/setup-micromamba@v3
       - run: .ci/install redis-server postgresql pgbouncer mysql-8.4 mariadb-server
       - run: npm run test:latest

@@ -30,7 +30,7 @@ export const LEAD_MS = 1000
 export function planRequests(size: Size, { seconds, traffic = 1, burst = 1 }: DrillEvent): PlannedRequest[] {
   const random = seededRandom(1)
   const times: number[] = []
-  for (let due = -LEAD_MS; due < 1000 * (seconds + size.maxSecondsAfter); ) {
+  for (let due = -LEAD_MS; due < 1000 * (seconds + size.maxSecondsAfter);) {
     times.push(due)
     const isDuringIncident = due >= 0 && due < 1000 * seconds
     const meanGap = 1000 / (size.requestsPerSecond * traffic * (isDuringIncident ? burst : 1))

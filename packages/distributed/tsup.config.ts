@@ -23,7 +23,7 @@ export default defineConfig([
     // The entries that are left out load nothing of Redis.
     esbuildPlugins: [sharedChunk(['src/index.ts'], ['node', 'sqlite', 'edge'])],
     format: ['esm', 'cjs'],
-    target: 'node20',
+    target: 'node26',
     dts: { entry: LIBRARY },
     clean: ['**/*', '!dashboard/**'],
     esbuildOptions: (options, { format }) => {

@@ -6,7 +6,7 @@ export default defineConfig({
   // The errors of clusters get a file of their own, which bundles of a local cache leave out.
   entry: ['src/index.ts', 'src/cache-errors.ts', 'src/cluster-errors.ts'],
   format: ['esm', 'cjs'],
-  target: 'node20',
+  target: 'node26',
   dts: { compilerOptions: { noCheck: true } },
   clean: true,
 })

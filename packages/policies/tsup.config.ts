@@ -12,7 +12,7 @@ export default defineConfig(
       testing: 'src/testing/index.ts',
     },
     format: ['esm', 'cjs'],
-    target: 'node20',
+    target: 'node26',
     clean: true,
   }),
 )

@@ -7,7 +7,6 @@ const root = fileURLToPath(new URL('../../', import.meta.url))
 
 /** Signs that a quick test has more cases in the deep run, which is also the only one that installs SWC. */
 const HAS_DEEP_CASES = /fast-check|random-cases|deep-repeats|hasSwc/
-/** The bounds of such tests are those of one garbage collector, so they do not move to a later Node. */
 const MEASURES_GARBAGE = /WeakRef|memoryUsage|expose[-_]gc|\/retention\.js/
 
 /** Signs that a test file changes its process, or depends on what earlier files have left in it. */
@@ -29,12 +28,8 @@ const NEEDS_FRESH_SOURCES = [
   /core-process\.js/,
 ]
 
-/**
- * Matches the deep tests that stay on the Node.js version that started the run, which in CI is the oldest supported
- * one. `AsyncLocalStorage` works differently in Node.js 24 and later, and newer versions load modules that Node.js 20
- * rejects.
- */
-const NEEDS_OLDEST_NODE = /scope|\/runtimes\/|\/packaging\/|sqlite\/drivers/
+/** Matches the deep tests that start first, each in its own process, because they're slow or track async contexts. */
+const STARTS_FIRST = /scope|\/runtimes\/|\/packaging\/|sqlite\/drivers/
 
 /** @returns {string[]} the deep test files, and the quick ones that have more random cases or repeats in the deep run */
 export function filesOfDeepRun() {
@@ -66,9 +61,9 @@ export function filesByProject(folder = '') {
     const text = textOf(path)
     const kind = isolationOf(text)
     if (!path.endsWith('.deep.test.ts')) files[kind].push(path)
-    else if (NEEDS_OLDEST_NODE.test(path) || MEASURES_GARBAGE.test(text)) files.deep.push(path)
+    else if (STARTS_FIRST.test(path) || MEASURES_GARBAGE.test(text)) files.deep.push(path)
     // These tests lock files and fill disks, and take so long that sharing a process would save little.
-    else if (text.includes('needsSqlite')) files['deep-isolated'].push(path)
+    else if (/sqlite/i.test(path + text)) files['deep-isolated'].push(path)
     else files[kind === 'shared' ? 'deep-shared' : 'deep-isolated'].push(path)
   }
   return files

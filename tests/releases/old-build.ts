@@ -134,7 +134,7 @@ async function bundlePackages(folder: string): Promise<void> {
     splitting: true,
     packages: 'external',
     platform: 'node',
-    target: 'node20',
+    target: 'node26',
     format: 'esm',
     // esbuild reads no tsconfig.json inside node_modules unless it is named.
     tsconfig: 'tsconfig.base.json',

@@ -1,4 +1,3 @@
-// @vitest-environment-options { "needsSqlite": true }
 /** Checks that the current public API reads the SQLite file of every recorded release. */
 import { copyFileSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'

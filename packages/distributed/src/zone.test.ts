@@ -1,4 +1,3 @@
-// @vitest-environment-options { "needsSqlite": true }
 /** Angular finishes a server-rendered page only when no timer is pending in its zone, even an unreferenced one. */
 import { execFile } from 'node:child_process'
 import { mkdtemp, rm } from 'node:fs/promises'

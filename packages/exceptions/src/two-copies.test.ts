@@ -13,7 +13,7 @@ async function bundle(format: 'esm' | 'cjs', minify: boolean): Promise<string> {
     write: false,
     format,
     minify,
-    target: 'node20',
+    target: 'node26',
   })
   return outputFiles[0]!.text
 }

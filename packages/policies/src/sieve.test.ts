@@ -30,7 +30,7 @@ class SIEVEModel implements Model {
   order() {
     const entries = this.entries.map((entry) => ({ ...entry }))
     const order: number[] = []
-    for (let hand = this.hand; entries.length > 0; ) {
+    for (let hand = this.hand; entries.length > 0;) {
       hand = this.sweep(entries, hand)
       order.push(entries.splice(hand, 1)[0]!.slot)
       if (hand === entries.length) hand = 0

@@ -1,8 +1,4 @@
-/**
- * Runs steady traffic on every backend.
- *
- * @vitest-environment-options { "needsSqlite": true }
- */
+/** Runs steady traffic on every backend. */
 import { expect, it } from 'vitest'
 import { drawnCases } from '#kit/random-cases.js'
 import { replay, simulate } from '../index.js'

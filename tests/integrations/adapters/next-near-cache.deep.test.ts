@@ -1,4 +1,3 @@
-// @vitest-environment-options { "needsSqlite": true }
 /**
  * A near cache polls its SQLite file, so it briefly keeps data that another server has revalidated. Whatever makes
  * Next.js regenerate an entry, the render must not see that data, or the result would stay cached.

@@ -24,8 +24,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 
 type Calls = Record<string, (store: any) => unknown>
 
-// Node.js 20 needs older major versions of these libraries than Node.js 24. The versions that the root package lacks
-// come from core's test dependencies.
+// The adapters support two major versions of each library. Those that the root package lacks come from core's tests.
 const requireOfCore = createRequire(new URL('../../../packages/core/package.json', import.meta.url))
 const KEYVS: Record<string, typeof Keyv> = { 5: Keyv, 6: requireOfCore('keyv6').Keyv }
 const UNDICIS: Record<string, typeof undici8> = { 7: requireOfCore('undici'), 8: undici8 }

@@ -1,4 +1,3 @@
-// @vitest-environment-options { "needsSqlite": true }
 /** `SessionStore.compareAndSet`, called directly so that each test controls the order of the calls. */
 import { promisify } from 'node:util'
 import type { Cache } from '@mtaio/core'

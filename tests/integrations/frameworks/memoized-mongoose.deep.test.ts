@@ -1,4 +1,3 @@
-// @vitest-environment-options { "needsSqlite": true }
 /**
  * Compares memoized Mongoose queries with uncached ones. The queries, documents, IDs, and sessions are real, and only
  * the driver's `find` is replaced, so the tests need no MongoDB server.

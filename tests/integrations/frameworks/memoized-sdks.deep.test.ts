@@ -1,4 +1,3 @@
-// @vitest-environment-options { "needsSqlite": true }
 /** Compares memoized calls to the `openai`, `ai`, and `axios` packages with the same calls without a cache. */
 import { createRequire } from 'node:module'
 import { memoize } from '@mtaio/decorators'

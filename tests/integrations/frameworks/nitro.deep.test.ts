@@ -60,10 +60,10 @@ function linkCandidate(name: string, folder: string): void {
 }
 
 const VERSIONS = [
-  { version: '2', name: 'nitropack', node: 20, install: link, imports: '', config: '' },
-  { version: '3.0.0', name: 'nitro', node: 20, install: link, ...FIRST_RELEASE },
-  { version: '3-rc', name: 'nitro', node: 22, install: linkCandidate, ...CANDIDATE },
-].filter(({ node }) => Number.parseInt(process.versions.node, 10) >= node)
+  { version: '2', name: 'nitropack', install: link, imports: '', config: '' },
+  { version: '3.0.0', name: 'nitro', install: link, ...FIRST_RELEASE },
+  { version: '3-rc', name: 'nitro', install: linkCandidate, ...CANDIDATE },
+]
 
 describe.each(VERSIONS)('Nitro $version', ({ version, name, install, imports, config }) => {
   const folder = fileURLToPath(new URL(`dist/nitro-${version}`, import.meta.url))

@@ -7,7 +7,6 @@ import { fileURLToPath } from 'node:url'
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
 import { requirePostgres, startPostgres } from '#kit/servers/postgres-server.js'
 import { type RedisServer, requireRedis, startRedisServer } from '#kit/servers/redis-server.js'
-import { sqliteNode } from '../../../scripts/lib/sqlite-node.mjs'
 
 const JEST = ['../node_modules/jest/bin/jest.js', '--runInBand', '--no-watchman', '--json']
 const VITEST = [
@@ -32,7 +31,7 @@ function run(args: string[], variables: NodeJS.ProcessEnv = {}): Promise<{ isOk:
   const inherited = Object.entries(process.env).filter(([name]) => !name.startsWith('VITEST'))
   const env = { ...Object.fromEntries(inherited), ...variables }
   return new Promise((resolve) => {
-    execFile(sqliteNode(), args, { cwd, env, timeout: RUN_TIMEOUT }, (error, stdout, stderr) =>
+    execFile(process.execPath, args, { cwd, env, timeout: RUN_TIMEOUT }, (error, stdout, stderr) =>
       resolve({ isOk: error === null, output: stdout + stderr }),
     )
   })

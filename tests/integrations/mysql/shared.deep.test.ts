@@ -1,5 +1,4 @@
 /** Covers each kind of cache, several followers of one cache, and a PostgreSQL follower alongside them. */
-// @vitest-environment-options { "needsSqlite": true }
 import { join } from 'node:path'
 import { aroundTransaction, type Cache, CacheConfigError, TTLCache } from '@mtaio/core'
 import { DistributedCache } from '@mtaio/distributed'

@@ -14,7 +14,7 @@ export async function buildCommand(folder: string): Promise<string> {
     outfile,
     bundle: true,
     platform: 'node',
-    target: 'node20',
+    target: 'node26',
     format: 'cjs',
     // `import.meta` is only used to locate the dashboard's page.
     logOverride: { 'empty-import-meta': 'silent' },

@@ -1,4 +1,4 @@
-/** Opens one cache from several clients, on each backend that `createCache` supports. SQLite needs Node.js 22. */
+/** Opens one cache from several clients, on each backend that `createCache` supports. */
 import { join } from 'node:path'
 import type { Cache } from '@mtaio/core'
 import { type CreateCacheOptions, createCache } from '@mtaio/distributed'

@@ -1,4 +1,3 @@
-// @vitest-environment-options { "needsSqlite": true }
 /** Each accepted duration has its effect on real servers, even beyond a timer's 24 days, or without a limit. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type Cache, type Duration, withLock } from '@mtaio/core'

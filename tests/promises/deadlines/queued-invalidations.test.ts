@@ -1,4 +1,3 @@
-// @vitest-environment-options { "needsSqlite": true }
 /** An invalidation only waits for its own client's earlier writes, and only until its deadline. */
 import { ManualClock } from '@mtaio/core/testing'
 import type { StoreCache } from '@mtaio/distributed'

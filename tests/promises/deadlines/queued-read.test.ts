@@ -1,4 +1,3 @@
-// @vitest-environment-options { "needsSqlite": true }
 import { ManualClock } from '@mtaio/core/testing'
 import { expect, it } from 'vitest'
 import { type GatedCall, openGatedCache, turnsOfTheLoop } from '#kit/faults/gated-store.js'

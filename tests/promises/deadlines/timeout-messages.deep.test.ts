@@ -1,4 +1,3 @@
-// @vitest-environment-options { "needsSqlite": true }
 /** A timeout message names the operation, how long it waited, the server, and the option that sets the limit. */
 import { expect, it, vi } from 'vitest'
 import { openFile, openRaw, tempPath } from '#kit/clients/cache-files.js'

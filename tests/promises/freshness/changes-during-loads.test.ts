@@ -1,4 +1,3 @@
-// @vitest-environment-options { "needsSqlite": true }
 /** A write or invalidation discards the results of loads that read their source before it, and no others. */
 import { type Cache, type GetOrSetOptions, TTLCache } from '@mtaio/core'
 import { ManualClock } from '@mtaio/core/testing'

@@ -1,4 +1,3 @@
-// @vitest-environment-options { "needsSqlite": true }
 /** A bare TTL, an array of tags, and `invalidateAll` work on every backend, and through every kind of handle. */
 import { aroundTransaction, type Cache } from '@mtaio/core'
 import { traceCaches } from '@mtaio/core/otel'

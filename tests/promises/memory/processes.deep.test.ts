@@ -1,4 +1,3 @@
-// @vitest-environment-options { "needsSqlite": true }
 /** Tests that need a separate process: when Node.js exits, and what fits in a small heap. */
 import { execFile } from 'node:child_process'
 import { mkdtempSync, rmSync } from 'node:fs'

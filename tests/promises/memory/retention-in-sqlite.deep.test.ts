@@ -1,5 +1,4 @@
-// @vitest-environment-options { "needsSqlite": true }
-/** The rows of `retention.deep.test.ts` that need SQLite. They're separate so that the others can run on Node.js 20. */
+/** The checks of `retention.deep.test.ts`, for SQLite. */
 import { randomUUID } from 'node:crypto'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'

@@ -1,4 +1,3 @@
-// @vitest-environment-options { "needsSqlite": true }
 /**
  * Garbage collection never changes a result. Each scenario calls the cache through handles that nothing refers to, beyond
  * the 1,000 namespaces that are always kept, and forces a collection during and after each step.

@@ -1,4 +1,3 @@
-// @vitest-environment-options { "needsSqlite": true }
 /** Unawaited calls share round trips, but have the same results as if each had been awaited. */
 import { TTLCache } from '@mtaio/core'
 import { ManualClock } from '@mtaio/core/testing'

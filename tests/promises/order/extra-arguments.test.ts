@@ -1,4 +1,3 @@
-// @vitest-environment-options { "needsSqlite": true }
 /** A call from plain JavaScript either uses all of its arguments, or is refused before it changes anything. */
 import { type Cache, TTLCache } from '@mtaio/core'
 import { createCache, type SharedCache } from '@mtaio/distributed'

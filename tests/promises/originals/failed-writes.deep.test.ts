@@ -1,4 +1,3 @@
-// @vitest-environment-options { "needsSqlite": true }
 /** A failed write deletes the old value, except in an `originals` namespace. */
 import { KeyvStore } from '@mtaio/core/keyv'
 import { cacheDriver } from '@mtaio/core/unstorage'

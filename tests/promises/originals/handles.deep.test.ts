@@ -1,4 +1,3 @@
-// @vitest-environment-options { "needsSqlite": true }
 /** `originals: true` protects a namespace through all of its handles, whichever was opened first. */
 import type { SharedCache } from '@mtaio/distributed'
 import { describe, expect, it } from 'vitest'

@@ -1,4 +1,3 @@
-// @vitest-environment-options { "needsSqlite": true }
 /** A brief outage doesn't leave a lock held or make a waiter fail. No TTL expires during these tests. */
 import { execFile } from 'node:child_process'
 import { join } from 'node:path'

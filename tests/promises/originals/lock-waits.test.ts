@@ -1,4 +1,3 @@
-// @vitest-environment-options { "needsSqlite": true }
 /** Tests what ends the wait for a shared lock, and the lock's state after an outage, using a manual clock. */
 import { getEventListeners } from 'node:events'
 import { type Cache, withLock } from '@mtaio/core'

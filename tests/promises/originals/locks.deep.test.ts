@@ -1,4 +1,3 @@
-// @vitest-environment-options { "needsSqlite": true }
 /** On every kind of cache, a lock has one holder at a time, and the holder is notified if it loses the lock. */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'

@@ -1,4 +1,3 @@
-// @vitest-environment-options { "needsSqlite": true }
 /** Invalidating an object argument takes two places in the retry queue, which has 10,000 on SQLite. */
 import { ManualClock } from '@mtaio/core/testing'
 import { memoize } from '@mtaio/decorators'

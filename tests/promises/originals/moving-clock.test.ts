@@ -1,4 +1,3 @@
-// @vitest-environment-options { "needsSqlite": true }
 /** A counter, session, or lock that expires during a call must count as either live or expired for the whole call. */
 import { setImmediate } from 'node:timers/promises'
 import { promisify } from 'node:util'

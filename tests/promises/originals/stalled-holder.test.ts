@@ -1,4 +1,3 @@
-// @vitest-environment-options { "needsSqlite": true }
 /** A holder that can't renew its lock only blocks others until the lock's TTL expires. */
 import { type Cache, TTLCache, withLock } from '@mtaio/core'
 import { ManualClock } from '@mtaio/core/testing'

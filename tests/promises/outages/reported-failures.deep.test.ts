@@ -1,4 +1,3 @@
-// @vitest-environment-options { "needsSqlite": true }
 /** Failures that would otherwise be silent cause one warning, whose remedy works. Correct programs stay quiet. */
 import { setImmediate } from 'node:timers/promises'
 import type { Cache, GetOrSetOptions } from '@mtaio/core'

@@ -1,4 +1,3 @@
-// @vitest-environment-options { "needsSqlite": true }
 /** A framework may send an error's message to a visitor, so it must not contain a memoized call's arguments. */
 import { type Cache, TTLCache } from '@mtaio/core'
 import { cachePut, memoize } from '@mtaio/decorators'

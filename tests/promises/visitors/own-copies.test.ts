@@ -1,4 +1,3 @@
-// @vitest-environment-options { "needsSqlite": true }
 /**
  * On a cache whose hits are copies, changing one call's argument or result doesn't affect another call or the store.
  * Random callers change everything that they pass or receive, apart from the exceptions in docs/rare-cases.md.

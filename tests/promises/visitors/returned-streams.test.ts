@@ -1,4 +1,3 @@
-// @vitest-environment-options { "needsSqlite": true }
 /** A value that reading uses up never reaches two visitors. */
 import { Socket } from 'node:net'
 import { Duplex, PassThrough, Readable } from 'node:stream'

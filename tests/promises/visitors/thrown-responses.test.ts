@@ -1,4 +1,3 @@
-// @vitest-environment-options { "needsSqlite": true }
 /** A `Response` that a loader creates and throws reaches only one caller, because frameworks add cookies to it. */
 import { TTLCache } from '@mtaio/core'
 import { ManualClock } from '@mtaio/core/testing'

@@ -1,4 +1,3 @@
-// @vitest-environment-options { "needsSqlite": true }
 /** A parent entry from 1.19.4 names its memoized parts by keys that no current writer invalidates. */
 import { dump, restore, TTLCache } from '@mtaio/core'
 import { memoize } from '@mtaio/decorators'

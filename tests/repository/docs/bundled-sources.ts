@@ -16,7 +16,7 @@ const PEERS = ['@opentelemetry/api', 'express-session', 'prom-client']
 export const FOR_NODE = {
   bundle: true,
   platform: 'node',
-  target: 'node20',
+  target: 'node26',
   format: 'esm',
   // CommonJS packages need `require` when they're bundled into an ES module.
   banner: {

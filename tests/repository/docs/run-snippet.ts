@@ -4,7 +4,6 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { build } from 'esbuild'
-import { sqliteNode } from '../../../scripts/lib/sqlite-node.mjs'
 import { bundledSources, FOR_NODE } from './bundled-sources.js'
 import type { Snippet } from './snippets.js'
 
@@ -40,8 +39,7 @@ export async function runSnippet(
     await writeFile(join(folder, 'start.mjs'), STARTER)
     return await new Promise((resolve) => {
       const args = ['--expose-gc', join(folder, 'start.mjs')]
-      const node = /SqliteCache|createCache/.test(setup + code) ? sqliteNode() : process.execPath
-      execFile(node, args, { timeout: SECONDS * 1000, killSignal: 'SIGKILL', cwd: folder }, (...ended) => {
+      execFile(process.execPath, args, { timeout: SECONDS * 1000, killSignal: 'SIGKILL', cwd: folder }, (...ended) => {
         const [error, stdout, stderr] = ended
         const killed = error?.killed ? `it did not come to its end within ${SECONDS} s\n` : ''
         resolve({ ok: error === null, output: killed + stdout + stderr })

@@ -38,10 +38,6 @@ describe('documentation snippets compile', () => {
   })
 })
 
-it('no documentation snippet contains `await using`, which Node.js 20 and 22 lack', () => {
-  expect(snippets.filter(({ code }) => code.includes('await using')).map(nameOf)).toEqual([])
-})
-
 describe('documentation snippets run without errors', () => {
   const running = snippets.filter(({ runs }) => runs)
   it.each(running.map((snippet) => [nameOf(snippet), snippet] as const))('%s', async (_name, snippet) => {

@@ -1,4 +1,3 @@
-// @vitest-environment-options { "needsSqlite": true }
 /** Runs the recipe in docs/transactions.md that keeps an entry's TTL and tags. */
 import type { Cache } from '@mtaio/core'
 import { describe, expect, it, vi } from 'vitest'

@@ -5,7 +5,6 @@ import { fileURLToPath } from 'node:url'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { plain, RespClient } from '#kit/clients/resp-client.js'
 import { requireRedis, startRedisServer, temporaryFolder } from '#kit/servers/redis-server.js'
-import { sqliteNode } from '../../../scripts/lib/sqlite-node.mjs'
 import { startServer } from '../../integrations/frameworks/server.js'
 
 const root = fileURLToPath(new URL('../../..', import.meta.url))
@@ -114,7 +113,7 @@ describe('the ORM example returns the expected responses with the expected query
 
   it('in SQLite', async () => {
     const file = join(temporaryFolder(), 'shop.db')
-    expect(await visit(await start(`file:${file}`, [sqliteNode(), MAIN]))).toEqual(VISIT)
+    expect(await visit(await start(`file:${file}`, [process.execPath, MAIN]))).toEqual(VISIT)
     expect(existsSync(file)).toBe(true)
   })
 })

@@ -16,7 +16,7 @@ import {
 } from './application.js'
 
 /** Users may have a different pnpm version from the one that package.json pins. */
-const OTHER_PNPM = 'pnpm@10.34.7'
+const OTHER_PNPM = 'pnpm@12.30.0'
 
 /** Commits the files as they are now to a new repository, so that neither history nor a clean checkout is needed. */
 async function repositoryOfWorkingTree() {
@@ -66,7 +66,7 @@ it('another pnpm version runs in the repository without switching to the pinned 
 it('installs from a git URL with pnpm, and exposes the packages as mtaio/*', async () => {
   const project = emptyProject()
   const { url, commit } = await repositoryOfWorkingTree()
-  writeFileSync(join(project, 'pnpm-workspace.yaml'), `onlyBuiltDependencies:\n  - "mtaio@${url}#${commit}"\n`)
+  writeFileSync(join(project, 'pnpm-workspace.yaml'), `allowBuilds:\n  "mtaio@${url}#${commit}": true\n`)
   await run(project, 'npx', '-y', OTHER_PNPM, 'add', url)
 
   await expectProgramToRun(project, 'mtaio')

@@ -7,8 +7,8 @@ import { vi } from 'vitest'
 import { freePort } from '#kit/servers/redis-server.js'
 import { run } from './application.js'
 
-/** The last version that runs on Node 20. npx fetches it, so that working on mtaio does not install it. */
-const VERDACCIO = 'verdaccio@6.8.0'
+/** npx fetches it, so that working on mtaio does not install it. */
+const VERDACCIO = 'verdaccio@6.10.4'
 
 export interface LocalRegistry {
   readonly url: string

@@ -43,7 +43,7 @@ describe.each(packages)('$manifest.name', ({ folder, manifest }) => {
   })
 
   it('declares files, sideEffects, engines, and license, and has a README and a LICENSE', () => {
-    expect(manifest).toMatchObject({ sideEffects: false, engines: { node: '>=20.16' }, license: 'MIT' })
+    expect(manifest).toMatchObject({ sideEffects: false, engines: { node: '>=26' }, license: 'MIT' })
     expect((manifest as { files?: string[] }).files).toContain('dist')
     expect(existsSync(join(folder, 'README.md'))).toBe(true)
     expect(existsSync(join(folder, 'LICENSE'))).toBe(true)

@@ -55,7 +55,6 @@ it('the packages install alongside older versions of the libraries that they int
     redis: '4',
     ioredis: '4',
     'prom-client': '14',
-    'better-sqlite3': '11',
   }
   for (const name of readdirSync(join(root, 'packages'))) {
     dependencies[`@mtaio/${name}`] = `file:${join(folder, name, readdirSync(join(folder, name))[0]!)}`

@@ -60,8 +60,7 @@ export type Expiry = Duration | Pick<SetOptions, 'ttl' | 'expiresAt'>
 /** Entries to store: an object, a `Map`, or `[key, value]` pairs with an optional TTL or options as a third element. */
 // Keep this order and avoid `Record`, or TypeScript won't infer tuples from `users.map((user) => [user.id, user])`.
 export type Entries<T> =
-  | Iterable<readonly [key: string, value: T, options?: Duration | SetOptions]>
-  | { readonly [key: string]: T }
+  Iterable<readonly [key: string, value: T, options?: Duration | SetOptions]> | { readonly [key: string]: T }
 
 /** Options for `increment`. */
 export interface IncrementOptions {

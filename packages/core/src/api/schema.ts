@@ -16,8 +16,7 @@ export interface StandardSchema<Input = any, Output = any> {
 
 /** The result of validating a value with a {@link StandardSchema}: the parsed value, or a list of issues. */
 export type SchemaResult<Output> =
-  | { readonly value: Output; readonly issues?: undefined }
-  | { readonly issues: readonly SchemaIssue[] }
+  { readonly value: Output; readonly issues?: undefined } | { readonly issues: readonly SchemaIssue[] }
 
 /** A validation error reported by a {@link StandardSchema}. */
 export interface SchemaIssue {

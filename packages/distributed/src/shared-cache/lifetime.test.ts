@@ -1,4 +1,3 @@
-// @vitest-environment-options { "needsSqlite": true }
 import { ManualClock } from '@mtaio/core/testing'
 import { expect, it } from 'vitest'
 import { openFile, tempPath } from '#kit/clients/cache-files.js'

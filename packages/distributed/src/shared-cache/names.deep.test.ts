@@ -1,4 +1,3 @@
-// @vitest-environment-options { "needsSqlite": true }
 /** Stores that can represent any string accept the names that Redis rejects. */
 import { type Cache, TTLCache } from '@mtaio/core'
 import { describe, expect, it } from 'vitest'

@@ -1,4 +1,3 @@
-// @vitest-environment-options { "needsSqlite": true }
 /** Renewing a TTL or starting a forced load doesn't change the value, so neither causes a transaction conflict. */
 import type { Cache } from '@mtaio/core'
 import { ManualClock } from '@mtaio/core/testing'

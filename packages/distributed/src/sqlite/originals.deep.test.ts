@@ -1,4 +1,3 @@
-// @vitest-environment-options { "needsSqlite": true }
 /** Tests that a full file keeps its originals, and that they can't fill all of it. */
 import { ManualClock } from '@mtaio/core/testing'
 import type { SharedCache } from '@mtaio/distributed'

@@ -1,4 +1,3 @@
-// @vitest-environment-options { "needsSqlite": true }
 /**
  * Runs seeded programs against an uncached twin. A catalog has tenants, subclasses, and several spellings of each call,
  * and runs as two minified builds in two processes. Every read must equal the twin's, unless the program is refused.

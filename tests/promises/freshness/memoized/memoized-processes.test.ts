@@ -1,4 +1,3 @@
-// @vitest-environment-options { "needsSqlite": true }
 /** What one process stores for a memoized function must stay usable by another, whatever each has seen before. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'

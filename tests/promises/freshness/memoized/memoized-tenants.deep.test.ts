@@ -1,4 +1,3 @@
-// @vitest-environment-options { "needsSqlite": true }
 /** Memoized functions and their writers, when a callback gives each call a new handle to its tenant's namespace. */
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { setFlagsFromString } from 'node:v8'

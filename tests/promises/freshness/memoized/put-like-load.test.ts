@@ -1,4 +1,3 @@
-// @vitest-environment-options { "needsSqlite": true }
 /** An entry from `cachePut` behaves like one that its reader loaded, wherever the reader's options come from. */
 import { type Cache, type LoadingOptions, TTLCache } from '@mtaio/core'
 import { ManualClock } from '@mtaio/core/testing'

@@ -207,7 +207,7 @@ describe('with tracking, a near cache', () => {
       const { testbed, node } = scenario
       const near = await warmNearCache(scenario)
       let connections = 0
-      for (const end = testbed.time.now + 400; testbed.time.now < end; ) {
+      for (const end = testbed.time.now + 400; testbed.time.now < end;) {
         connections += node.pushConnections.size
         for (const connection of node.pushConnections) connection.lose(true)
         await testbed.sleep(20)

@@ -1,4 +1,3 @@
-// @vitest-environment-options { "needsSqlite": true }
 import { withLock } from '@mtaio/core'
 import { ManualClock } from '@mtaio/core/testing'
 import { type CacheStore, StoreCache } from '@mtaio/distributed'

@@ -1,4 +1,3 @@
-// @vitest-environment-options { "needsSqlite": true }
 /** Once a refresh (a forced load) returns, no client reads the previous value, and unrelated entries are intact. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type Cache, type GetOrSetOptions, systemClock } from '@mtaio/core'

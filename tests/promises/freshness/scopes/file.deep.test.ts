@@ -1,4 +1,3 @@
-// @vitest-environment-options { "needsSqlite": true }
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'

@@ -1,4 +1,3 @@
-// @vitest-environment-options { "needsSqlite": true }
 /**
  * With `inheritTags`, one client's invalidations of child entries wait in the retry queue, while another client keeps
  * building parent entries.

@@ -7,7 +7,6 @@ import { bundleScript } from '#kit/clients/run-script.js'
 import { requireRedis, startRedisServer, temporaryFolder } from '#kit/servers/redis-server.js'
 import { command, startRedisCluster, startSentinels } from '#kit/servers/redis-topologies.js'
 import { startNodes } from '#kit/servers/started-nodes.js'
-import { sqliteNode } from '../../../../scripts/lib/sqlite-node.mjs'
 import { CALLS } from './calls.js'
 import type { Job } from './program.js'
 
@@ -32,7 +31,7 @@ async function crowdedRedis(): Promise<string> {
 async function resultsOf(program: string, job: Job): Promise<unknown[]> {
   // Compiling the bundle would otherwise take most of each process's time.
   const env = { ...process.env, NODE_COMPILE_CACHE: dirname(program) }
-  const { stdout, stderr } = await promisify(execFile)(sqliteNode(), [program, JSON.stringify(job)], { env })
+  const { stdout, stderr } = await promisify(execFile)(process.execPath, [program, JSON.stringify(job)], { env })
   expect(stderr, `the warnings of "${CALLS[job.start]![0]}"`).toBe('')
   return JSON.parse(stdout)
 }

@@ -1,4 +1,3 @@
-// @vitest-environment-options { "needsSqlite": true }
 /** Processes that outlive mtaio's own bookkeeping. With nothing broken, users must not notice any of it lapse. */
 import { type Cache, TTLCache, withLock } from '@mtaio/core'
 import { ManualClock } from '@mtaio/core/testing'

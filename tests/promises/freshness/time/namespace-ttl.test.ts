@@ -1,4 +1,3 @@
-// @vitest-environment-options { "needsSqlite": true }
 /** A namespace's `defaultTtl` applies to every write that has no TTL of its own. */
 import { type Cache, CacheConfigError, dump, restore, type SyncCache, TTLCache } from '@mtaio/core'
 import { KeyvStore } from '@mtaio/core/keyv'

@@ -1,4 +1,3 @@
-// @vitest-environment-options { "needsSqlite": true }
 /** With `singleFlight: 'cluster'`, a lease doesn't outlast the outage in which its load ended. */
 import type { Cache } from '@mtaio/core'
 import { describe, expect, it, onTestFinished } from 'vitest'

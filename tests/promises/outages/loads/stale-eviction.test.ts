@@ -1,4 +1,3 @@
-// @vitest-environment-options { "needsSqlite": true }
 /** A full cache keeps the stale values that callers rely on during an outage. */
 import { type Cache, memoryLimit, TTLCache } from '@mtaio/core'
 import { createCache } from '@mtaio/distributed'

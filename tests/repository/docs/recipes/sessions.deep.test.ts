@@ -1,4 +1,3 @@
-// @vitest-environment-options { "needsSqlite": true }
 /** Runs the recipes in docs/sessions.md and docs/counters.md, and the advice in docs/production.md that affects them. */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'

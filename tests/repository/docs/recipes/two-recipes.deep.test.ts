@@ -1,4 +1,3 @@
-// @vitest-environment-options { "needsSqlite": true }
 /** Checks how the caches that different recipes open affect each other on Redis and in SQLite. */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'

@@ -1,4 +1,3 @@
-// @vitest-environment-options { "needsSqlite": true }
 /**
  * Checks that a new user's first attempts either work on every kind of cache, or fail with a message that shows the
  * fix.

@@ -1,4 +1,3 @@
-// @vitest-environment-options { "needsSqlite": true }
 /** Mistakes that would otherwise go unnoticed cause one warning, and the correct programs next to them cause none. */
 import { createRequire } from 'node:module'
 import { fileURLToPath } from 'node:url'

@@ -1,4 +1,3 @@
-// @vitest-environment-options { "needsSqlite": true }
 /** A batch's loader waits for all of its reads, so it can start after the loader of a later call. */
 import { expect, it } from 'vitest'
 import { openGatedCache } from '#kit/faults/gated-store.js'

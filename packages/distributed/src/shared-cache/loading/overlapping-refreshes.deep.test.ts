@@ -1,4 +1,3 @@
-// @vitest-environment-options { "needsSqlite": true }
 /** Tests overlapping forced loads of one key in every kind of cache, with one client and with two. */
 import type { Cache, GetOrSetOptions } from '@mtaio/core'
 import { ManualClock } from '@mtaio/core/testing'

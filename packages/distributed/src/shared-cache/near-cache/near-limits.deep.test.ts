@@ -1,4 +1,3 @@
-// @vitest-environment-options { "needsSqlite": true }
 import { Fences } from '@mtaio/core/engine'
 import { afterEach, expect, it, vi } from 'vitest'
 import { openFile, tempPath } from '#kit/clients/cache-files.js'

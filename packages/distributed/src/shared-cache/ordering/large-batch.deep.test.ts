@@ -1,4 +1,3 @@
-// @vitest-environment-options { "needsSqlite": true }
 /** Tests calls made during a batch so large that most of its keys haven't been queued yet. */
 import { TTLCache } from '@mtaio/core'
 import { expect, it } from 'vitest'

@@ -1,4 +1,3 @@
-// @vitest-environment-options { "needsSqlite": true }
 /**
  * Counts the round trips that a call on a hot key waits for. The store responds only when the test completes a round
  * trip.

@@ -60,7 +60,7 @@ export function isPrefixDeletedSince(database: Database, key: string, position: 
   )
   // Search the index instead of testing every logged prefix. Find the last one that sorts at or before `longest`. Any
   // other match must be a prefix of both strings, so shorten `longest` accordingly and repeat.
-  for (let longest = key; longest !== ''; ) {
+  for (let longest = key; longest !== '';) {
     const [name, id] = before.get<[string, number]>(longest) ?? ['', 0]
     let common = 0
     while (common < name.length && name[common] === longest[common]) common++

@@ -30,7 +30,7 @@ export async function* scanKeys(read: Read, prefix: string): AsyncGenerator<read
   let oldRows = 0
   let newRows = 0
   let maxNewRows: number | undefined
-  for (let next: string | undefined = prefix; next !== undefined; ) {
+  for (let next: string | undefined = prefix; next !== undefined;) {
     const from: string = next
     const page = await read((database) => database.sql(PAGE).all<Row>(from, lastKey))
     next = page.splice(PAGE_ROWS)[0]?.[0]

@@ -1,4 +1,3 @@
-// @vitest-environment-options { "needsSqlite": true }
 /**
  * Runs a process on an 8 MiB disk: a tmpfs in its own mount namespace, which Linux lets any user create. If that isn't
  * allowed, only a quota is tested, in the form of a file size limit that the cache can't look up. SQLite can't

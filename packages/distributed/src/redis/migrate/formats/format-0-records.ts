@@ -57,7 +57,7 @@ function kindOfCodec3(payload: Uint8Array, isJsonLikely: boolean): PayloadKind {
 function hasStructuredClone(payload: Uint8Array): boolean {
   const bytes = asBuffer(payload)
   const sizeAt = (at: number, width: number): number => (at + width > bytes.length ? 0 : bytes.readUIntBE(at, width))
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     const first = bytes[at++]!
     if (first < token.FIXMAP || first >= token.NEGATIVE_FIXINT) continue
     if (first < token.FIXARRAY || first >= token.MAP16) return true

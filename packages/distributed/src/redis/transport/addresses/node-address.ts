@@ -149,12 +149,7 @@ export interface NamedClient {
  *   `{ id, client }`.
  */
 export type NodeInput =
-  | string
-  | readonly [host: string, port: number]
-  | RedisClient
-  | NamedClient
-  | NodeOptions
-  | SentinelOptions
+  string | readonly [host: string, port: number] | RedisClient | NamedClient | NodeOptions | SentinelOptions
 
 const FORMS = "write 'localhost:6379', ['localhost', 6379], a redis:// URL, { host, port } or a client"
 const SETTINGS = ['id', 'tls', 'username', 'password', 'db', 'family'] as const
