@@ -1,5 +1,5 @@
 /** Random calls that load and invalidate, for `InterleavedCache`. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { GetOrSetOptions } from '../src/api/options.js'
 
 export const KEYS = ['a1', 'a2', 'b1'] as const

@@ -9,7 +9,7 @@
  *
  * Time is the number of events so far.
  */
-import type fc from 'fast-check'
+import type * as fc from 'fast-check'
 import type { Cache } from '../src/api/cache.js'
 import type { LoadContext } from '../src/api/options.js'
 import type { SyncCache } from '../src/api/sync-cache.js'

@@ -83,9 +83,12 @@ describe('Adaptive', () => {
     { what: 'arrays about to grow', capacity: 70, first: 60 },
     { what: 'slots far apart', capacity: 30, stride: 97 },
     { what: 'weights', capacity: 60, heaviest: 20 },
-  ])('keeps its queues consistent with the cached entries over random operations: $what', ({ what: _, ...run }) => {
-    beside(adaptive, () => new Residents(), run, checkParts)
-  })
+  ])(
+    'keeps its queues consistent with the cached entries over random operations: $what',
+    async ({ what: _, ...run }) => {
+      await beside(adaptive, () => new Residents(), run, checkParts)
+    },
+  )
 
   it('keeps its queues consistent with the cached entries while it switches settings', () => {
     const policy = new Adaptive(300)

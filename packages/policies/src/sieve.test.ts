@@ -44,8 +44,8 @@ describe('SIEVE', () => {
     { what: 'few entries', capacity: 4 },
     { what: 'arrays about to grow', capacity: 68, first: 62 },
     { what: 'slots far apart', capacity: 30, stride: 97 },
-  ])("matches a reference model's eviction order over random operations: $what", (run) => {
-    beside(
+  ])("matches a reference model's eviction order over random operations: $what", async (run) => {
+    await beside(
       makeSieve,
       () => new SIEVEModel(),
       run,

@@ -2,7 +2,7 @@
  * Compares a policy with a naive model over the operations that a store can perform. This helper is only for this
  * package's tests and isn't published.
  */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect } from 'vitest'
 import type { Policy } from '../src/policy.js'
 
@@ -38,19 +38,19 @@ const KINDS = ['insert', 'insert', 'insert', 'hit', 'hit', 'hit', 'update', 'rem
 type Resizable = Policy & { resize?(capacity: number): void }
 
 /** Runs random operations on both, and hands them to `check` after some of the steps. */
-export function beside<P extends Resizable, M extends Model>(
+export async function beside<P extends Resizable, M extends Model>(
   makePolicy: (capacity: number) => P,
   makeModel: (capacity: number) => M,
   run: Run,
   check: (policy: P, model: M, residents: readonly number[]) => void,
-): void {
+): Promise<void> {
   const step = fc.record({
     kind: fc.constantFrom(...KINDS),
     which: fc.nat(1_000),
     weight: fc.integer({ min: 1, max: run.heaviest ?? 1 }),
     looks: fc.boolean(),
   })
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: run.steps ?? 400, size: 'max' }), (steps) => {
       const play = new Play(makePolicy(run.capacity), makeModel(run.capacity), run)
       for (let which = 0; which < (run.first ?? 0); which++)

@@ -1,7 +1,7 @@
 /** The Next.js handlers under evictions and races. tests/integrations/frameworks runs them in real servers. */
 import { adaptive, type Cache, EvictionPolicy, s3Fifo, sieve, TTLCache, wTinyLfu } from '@mtaio/core'
 import { createUseCacheHandler } from '@mtaio/core/next'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { build, DATA, many, PAGE, page, serverOver, stateOf } from './next-server.js'
 import { KINDS, sharedCaches, twoReplicas } from './shared-cache.js'
@@ -52,7 +52,7 @@ describe.each(KINDS)('Next.js handlers over %s', (kind) => {
     )
     const [root] = await open(kind)
     let runs = 0
-    const law = fc.asyncProperty(fc.array(step, { minLength: 6, maxLength: 12 }), async (steps: any[]) => {
+    const law = fc.property(fc.array(step, { minLength: 6, maxLength: 12 }), async (steps: any[]) => {
       const cache = root.namespace(`run-${runs++}`)
       let request = serverOver(cache)
       const versions: Record<string, number> = { a: 0, b: 0, '_N_T_/x': 0 }

@@ -3,7 +3,7 @@ import { setImmediate } from 'node:timers/promises'
 import { type Cache, type ConsistencyOptions, TTLCache } from '@mtaio/core'
 import { INTERNALS, internalsOf } from '@mtaio/core/engine'
 import { createUseCacheHandler } from '@mtaio/core/next'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { beforeEach, expect, it, onTestFinished, vi } from 'vitest'
 import { asShared } from '#kit/clients/as-shared.js'
 import { DATA, many, PAGE, page, serverOver, stateOf } from './next-server.js'
@@ -102,7 +102,7 @@ it.each(REVALIDATIONS)('%s leaves no stale page when renders run between its ste
 
 it('no page keeps stale data when a revalidation and renders interleave with random delays', async () => {
   const revalidation = fc.constantFrom(...REVALIDATIONS)
-  const law = fc.asyncProperty(fc.gen(), revalidation, async (draw, [, tag, durations]) => {
+  const law = fc.property(fc.gen(), revalidation, async (draw, [, tag, durations]) => {
     const below = (bound: number) => draw(() => fc.noBias(fc.nat(bound - 1)))
     const cache = new TTLCache()
     const [slow, fast] = [40, 3].map((turns) => distant(cache, () => turnsOfTheLoop(below(turns))))

@@ -1,7 +1,7 @@
 /** `rows()` and the triggers produce the same row key for values that PostgreSQL treats as equal, or `rows()` throws. */
 import { CacheConfigError, CacheKeyError } from '@mtaio/core'
 import { type ColumnValue, postgresSetup } from '@mtaio/core/postgres'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { HAS_POSTGRES, probe, usePostgres } from './database.js'
 
@@ -58,7 +58,7 @@ describe.runIf(HAS_POSTGRES)('PostgreSQL row keys', () => {
     const texts = fc.string({ unit: 'binary', maxLength: 80, size: 'max' }).filter((text) => !text.includes('\0'))
     const decimals = fc.stringMatching(/^[+-]?[0-9]{1,30}(\.[0-9]{0,30})?$/)
     await fc.assert(
-      fc.asyncProperty(texts, decimals, async (text, decimal) => {
+      fc.property(texts, decimals, async (text, decimal) => {
         await database.query('delete from mtaio.changes')
         await database.query('insert into things values ($1, $2, $3, $4)', [text, text, text, decimal])
         const recorded: string[] = await database.value('select keys from mtaio.changes')

@@ -2,7 +2,7 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { filesOfDeepRun } from '../../../scripts/lib/test-files.mjs'
 import { casesOfThird, commitIn, thirdOfDeepRun } from '../../../scripts/lib/thirds.mjs'
@@ -45,7 +45,7 @@ describe('splitting random test cases into thirds', () => {
     await kitWith(third, share)
     const { assert } = await import('fast-check')
     const values: number[] = []
-    assert(
+    await assert(
       fc.property(fc.integer(), (value) => void values.push(value)),
       parameters,
     )

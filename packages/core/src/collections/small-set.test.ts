@@ -1,8 +1,8 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { SmallSetMap } from './small-set.js'
 
-it('matches a Map of Sets, including order, after random additions and deletions', () => {
+it('matches a Map of Sets, including order, after random additions and deletions', async () => {
   const keys = ['a', 'b', '7']
   const step = fc.record({ isAdded: fc.boolean(), key: fc.constantFrom(...keys), member: fc.nat(2) })
   const property = fc.property(fc.array(step, { maxLength: 60, size: 'max' }), (steps) => {
@@ -24,5 +24,5 @@ it('matches a Map of Sets, including order, after random additions and deletions
       })
     }
   })
-  fc.assert(property, { numRuns: 100 })
+  await fc.assert(property, { numRuns: 100 })
 })

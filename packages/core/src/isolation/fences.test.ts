@@ -1,11 +1,11 @@
 /** Fences track a load's initial tags exactly, and tags added later only as far back as the invalidation log reaches. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { type Fence, Fences } from './fences.js'
 
 const unrelated = (count: number) => Array.from({ length: count }, (_, index) => `other ${index}`)
 
-it('a fence stays valid unless one of its tags was invalidated after it opened', () => {
+it('a fence stays valid unless one of its tags was invalidated after it opened', async () => {
   const tags = fc.subarray(['t', 'u', 'v'])
   const step = fc.oneof(
     fc.record({ do: fc.constantFrom('open', 'invalidate'), tags }),
@@ -31,7 +31,7 @@ it('a fence stays valid unless one of its tags was invalidated after it opened',
       }
     }
   })
-  fc.assert(property, { numRuns: 200 })
+  await fc.assert(property, { numRuns: 200 })
 })
 
 it('a fence older than the invalidation log stays valid for its initial tags, but not for later ones', () => {

@@ -3,9 +3,9 @@
  * `MTAIO_CASES=100 npm run unit -- interleavings`.
  */
 import { createHash } from 'node:crypto'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterEach, describe, expect, it, vi } from 'vitest'
-import { drawnRuns } from '#kit/random-cases.js'
+import { drawnRuns, failureOf } from '#kit/random-cases.js'
 import { actions } from '../../test-support/interleaved-actions.js'
 import { InterleavedCache } from '../../test-support/interleaved-cache.js'
 import { Fence, Fences } from '../isolation/fences.js'
@@ -16,17 +16,17 @@ const runs = drawnRuns(15_000)
 async function explore(drawn: typeof runs) {
   const different = new Set<string>()
   let broken: readonly string[] = []
-  const details = await fc.check(
-    fc.asyncProperty(fc.scheduler(), actions, fc.boolean(), async (scheduler, steps, hooked) => {
+  const failure = await failureOf(
+    fc.property(fc.scheduler(), actions, fc.boolean(), async (scheduler, steps, hooked) => {
       const run = new InterleavedCache(scheduler, hooked)
       await run.run(steps)
       different.add(digestOf(run.log.join()))
       broken = run.broken
       return broken.length === 0
     }),
-    { ...drawn, endOnFailure: true, timeout: 10_000 },
+    { ...drawn, plugins: [fc.timeout(10_000)] },
   )
-  return { failed: details.failed, broken, details, different: different.size }
+  return { failed: failure !== undefined, broken, failure, different: different.size }
 }
 
 /** Hashes a log, so that millions of them fit in memory. */
@@ -36,8 +36,8 @@ describe('loads and invalidations, interleaved at every await', () => {
   it(
     'never serve a cached value that was read from the source before an invalidation',
     async () => {
-      const { failed, broken, details, different } = await explore(runs)
-      expect({ failed, broken }, fc.defaultReportMessage(details)).toEqual({ failed: false, broken: [] })
+      const { failed, broken, failure, different } = await explore(runs)
+      expect({ failed, broken }, String(failure)).toEqual({ failed: false, broken: [] })
       expect(different).toBeGreaterThan(runs.numRuns * 0.9)
     },
     Number.POSITIVE_INFINITY,

@@ -3,7 +3,7 @@
  * that stays in use holds nothing of the calls that have finished.
  */
 import { setImmediate } from 'node:timers/promises'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { answerOf, calls, KEYS } from '../../test-support/cache-calls.js'
 import { type Cache, type LockOptions, type Transaction, withLock } from '../index.js'
@@ -49,7 +49,7 @@ function tagsIn(cache: TTLCache) {
 const bystanders = fc.constantFrom(1, 300)
 
 it.each(Object.entries(WAYS_TO_LEAVE))('%s leaves no value, tag, fence, or namespace behind', (_, leave) => {
-  const property = fc.asyncProperty(calls, bystanders, async (steps, count) => {
+  const property = fc.property(calls, bystanders, async (steps, count) => {
     const clock = new ManualClock()
     await using cache = new TTLCache({ clock })
     const kept = Array.from({ length: count }, (_, index) => `bystander ${index}`)

@@ -1,6 +1,6 @@
 /** Tests zero-weight entries in a cache with `maxWeight`. */
 import { POLICIES, type PolicyFactory } from '@mtaio/policies'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { dump } from './tools/dump.js'
 import { TTLCache } from './ttl-cache.js'
@@ -26,7 +26,7 @@ describe.each(Object.entries(POLICIES))('with the %s eviction policy', (_, facto
     expect(looks).toBeLessThan(20_000)
   })
 
-  it('respects maxSize and maxWeight, and tracks each entry once, after random operations', () => {
+  it('respects maxSize and maxWeight, and tracks each entry once, after random operations', async () => {
     const step = fc.record({ do: fc.constantFrom('set', 'set', 'get', 'delete'), key: fc.nat(12), weight: fc.nat(3) })
     const property = fc.property(fc.array(step, { minLength: 50, maxLength: 150 }), (steps) => {
       const cache = new TTLCache({ maxSize: 8, maxWeight: 6, evictionPolicy: factory })
@@ -39,7 +39,7 @@ describe.each(Object.entries(POLICIES))('with the %s eviction policy', (_, facto
       const ordered = dump(cache).entries.map(({ key }) => key)
       expect(ordered.sort()).toEqual([...cache.sync.keys()].sort())
     })
-    fc.assert(property, { numRuns: 40 })
+    await fc.assert(property, { numRuns: 40 })
   })
 })
 

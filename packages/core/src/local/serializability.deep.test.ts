@@ -3,9 +3,9 @@
  * transactions. For a longer run, use `MTAIO_CASES=100 npm run unit -- serializability`.
  */
 import { CacheTransactionError } from '@mtaio/exceptions'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { drawnRuns } from '#kit/random-cases.js'
+import { drawnRuns, failureOf } from '#kit/random-cases.js'
 import { ReferenceCache, ReferenceTransaction } from '../../test-support/reference-cache.js'
 import { type Committed, isSerializable, type Step, type Taken } from '../../test-support/transaction-history.js'
 import type { Cache, Transaction } from '../api/cache.js'
@@ -106,25 +106,25 @@ class Run {
 
 async function explore(drawn: typeof runs, open: () => Cache<number> = () => new TTLCache<number>()) {
   let [committed, conflicts] = [0, 0]
-  const details = await fc.check(
-    fc.asyncProperty(fc.scheduler(), program, async (scheduler, each) => {
+  const failure = await failureOf(
+    fc.property(fc.scheduler(), program, async (scheduler, each) => {
       const run = new Run(scheduler, open())
       const isExplained = await run.run(each)
       committed += run.committed.length
       conflicts += run.conflicts
       return isExplained
     }),
-    { ...drawn, endOnFailure: true, timeout: 30_000 },
+    { ...drawn, plugins: [fc.timeout(30_000)] },
   )
-  return { failed: details.failed, details, committed, conflicts }
+  return { failed: failure !== undefined, failure, committed, conflicts }
 }
 
 describe('transactions, interleaved at every await', () => {
   it(
     'are serializable: some serial order explains every read and the final state',
     async () => {
-      const { failed, details, committed, conflicts } = await explore(runs)
-      expect(failed, fc.defaultReportMessage(details)).toBe(false)
+      const { failed, failure, committed, conflicts } = await explore(runs)
+      expect(failed, String(failure)).toBe(false)
       expect(conflicts).toBeGreaterThan(runs.numRuns / 20)
       expect(committed).toBeGreaterThan(runs.numRuns)
     },

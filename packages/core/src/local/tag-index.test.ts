@@ -1,5 +1,5 @@
 import { lru } from '@mtaio/policies'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { type Namespace, Store } from './store.js'
 
@@ -26,7 +26,7 @@ function shrink(store: Store<number>, space: Namespace, key: string): void {
 }
 
 describe('the tag index', () => {
-  it('matches a map of sets, including the order of entries', () => {
+  it('matches a map of sets, including the order of entries', async () => {
     const allTags = ['a', 'b', '7', '#7', 'row:1', 'row:2']
     const step = fc.record({
       action: fc.oneof(
@@ -62,7 +62,7 @@ describe('the tag index', () => {
         }
       }
     })
-    fc.assert(property, { numRuns: 40 })
+    await fc.assert(property, { numRuns: 40 })
   })
 
   it('reuses the links and tag IDs of evicted and cleared entries', () => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { checkLoading } from '../loading/options/options.js'
 import { checkSetOptions } from './options.js'
@@ -21,28 +21,31 @@ const defaults = checkLoading({ ttl: 7, tags: ['default'], staleIfError: 3 })
 it.each<[string, (options: object) => unknown]>([
   ['set', (options) => checkSetOptions(options, 7000)],
   ['getOrSet', (options) => checkLoading(options, defaults)],
-])("the options fast path for %s matches the general path's results, errors, and property reads", (_method, check) => {
-  for (const sample of fc.sample(properties, 400)) {
-    function outcomeOf(options: object): unknown {
-      const reads: string[] = []
-      for (const { name, variant, enumerable } of sample) {
-        const value = valuesOf(name)[variant]
-        function get(): unknown {
-          reads.push(name)
-          return value
+])(
+  "the options fast path for %s matches the general path's results, errors, and property reads",
+  async (_method, check) => {
+    for (const sample of await fc.sample(properties, 400)) {
+      function outcomeOf(options: object): unknown {
+        const reads: string[] = []
+        for (const { name, variant, enumerable } of sample) {
+          const value = valuesOf(name)[variant]
+          function get(): unknown {
+            reads.push(name)
+            return value
+          }
+          Object.defineProperty(options, name, { get, enumerable })
         }
-        Object.defineProperty(options, name, { get, enumerable })
+        try {
+          return { reads, checked: check(options) }
+        } catch (error) {
+          return { reads, error: String(error) }
+        }
       }
-      try {
-        return { reads, checked: check(options) }
-      } catch (error) {
-        return { reads, error: String(error) }
-      }
+      // A third option selects the general path, even if it's undefined.
+      expect(outcomeOf({}), JSON.stringify(sample)).toStrictEqual(outcomeOf({ fingerprint: undefined }))
     }
-    // A third option selects the general path, even if it's undefined.
-    expect(outcomeOf({}), JSON.stringify(sample)).toStrictEqual(outcomeOf({ fingerprint: undefined }))
-  }
-})
+  },
+)
 
 it('checkTtlAndTags accepts ttl and tags in either order', () => {
   expect(checkTtlAndTags({ ttl: 2, tags: ['a'] })).toEqual({ ttlMs: 2000, tags: ['a'] })

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it, vi } from 'vitest'
 import { ManualClock } from './manual-clock.js'
 
@@ -59,8 +59,8 @@ describe('ManualClock', () => {
     expect(() => new ManualClock().advance(ms)).toThrow(RangeError)
   })
 
-  it('fires timers by due time, then creation order, for any sequence of advances', () => {
-    fc.assert(
+  it('fires timers by due time, then creation order, for any sequence of advances', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.nat({ max: 50 })), fc.array(fc.nat({ max: 30 })), (delays, steps) => {
         const clock = new ManualClock()
         const fired: number[] = []

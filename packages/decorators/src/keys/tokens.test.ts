@@ -1,5 +1,5 @@
 import { runInNewContext } from 'node:vm'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { ClassMarks } from '../names/marks.js'
 import { spellArguments } from './argument-key.js'
@@ -7,7 +7,7 @@ import { argumentsFrom, tokensOf } from './tokens.js'
 
 const hidden = (object: object, name: PropertyKey) => Object.defineProperty(object, name, { value: 1 })
 
-it('tokens keep everything that the key and signature show', () => {
+it('tokens keep everything that the key and signature show', async () => {
   const anything = fc.anything({
     key: fc.constantFrom('a', 'b', '0', '10', '', '__proto__', 'constructor'),
     maxDepth: 3,
@@ -19,7 +19,7 @@ it('tokens keep everything that the key and signature show', () => {
   })
   const classes = new ClassMarks()
   let withTokens = 0
-  for (const args of fc.sample(fc.array(anything, { maxLength: 3 }), 2000)) {
+  for (const args of await fc.sample(fc.array(anything, { maxLength: 3 }), 2000)) {
     const tokens = tokensOf(args)
     if (tokens === undefined) continue
     withTokens++

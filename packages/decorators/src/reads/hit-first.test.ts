@@ -3,7 +3,7 @@
 import { inspect } from 'node:util'
 import { aroundTransaction, TTLCache, verifyHits } from '@mtaio/core'
 import { ManualClock } from '@mtaio/core/testing'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it, vi } from 'vitest'
 import { cases } from '#kit/random-cases.js'
 import { cachedMethod, withCache } from '../index.js'
@@ -157,7 +157,7 @@ it.each(SEEDS.slice(0, Math.max(3, cases(SEEDS.length))))(
   async (seed) => {
     const number = (max: number) => fc.noBias(fc.nat(max))
     const step = fc.record({ action: fc.noBias(fc.constantFrom(...ACTIONS)), target: number(29), variant: number(59) })
-    const steps = fc.sample(step, { seed, numRuns: 500 })
+    const steps = await fc.sample(step, { seed, numRuns: 500 })
     const argumentLists = seed > 8 ? SINGLE_ARGUMENTS : ARGUMENTS
     const refreshAhead = seed === 7 || seed === 8 ? 1 : 0
     const outcomeOf = (Cache: typeof TTLCache) => application(Cache, seed % 2 === 0, refreshAhead, argumentLists)(steps)

@@ -1,7 +1,7 @@
 /** Tests callers that mutate their arguments while a call is in flight. */
 import { type Cache, TTLCache } from '@mtaio/core'
 import { ManualClock } from '@mtaio/core/testing'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import moment from 'moment'
 import { beforeEach, describe, expect, it, vi } from 'vitest'
 import { asShared } from '#kit/clients/as-shared.js'
@@ -299,7 +299,7 @@ describe.each([
     const steps = fc.array(step, { minLength: 2, maxLength: 10 })
     const habit = fc.constantFrom('reads', 'appends the same', 'appends a new reply', 'appends one of two replies')
 
-    const law = fc.asyncProperty(steps, habit, fc.boolean(), async (steps, habit, hasKey) => {
+    const law = fc.property(steps, habit, fc.boolean(), async (steps, habit, hasKey) => {
       local = new TTLCache()
       let replies = 0
       const reply = () =>

@@ -1,7 +1,7 @@
 /** Compares hits through shortcuts with hits by key. */
 import { advise, type LocalCache, memoryLimit, TTLCache } from '@mtaio/core'
 import { ManualClock } from '@mtaio/core/testing'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it, vi } from 'vitest'
 import { memoize, withCache } from '../index.js'
 
@@ -84,7 +84,7 @@ describe('shortcuts', () => {
       .array(fc.nat(ARGUMENTS.length - 1), { minLength: 1, maxLength: 5 })
       .chain((some) => fc.array(fc.tuple(action, fc.nat(1), fc.constantFrom(...some)), { minLength: 40 }))
     const programs = fc.record({ steps, isNested: fc.boolean(), hasListener: fc.boolean() })
-    await fc.assert(fc.asyncProperty(programs, expectSameWithoutShortcuts), { numRuns: 40 })
+    await fc.assert(fc.property(programs, expectSameWithoutShortcuts), { numRuns: 40 })
   })
 
   it('tell all kinds of arguments apart', async () => {

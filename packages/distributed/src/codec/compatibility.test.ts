@@ -1,5 +1,5 @@
 /** `migrate` keeps the payloads of format 1 records as they are, so today's codecs must read them. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { Packr } from 'msgpackr'
 import { describe, expect, it } from 'vitest'
 import { COMPRESSIBLE, laterSampleValues, payloadsOfFormat, sampleValues } from '../../test-support/sample-values.js'
@@ -31,7 +31,7 @@ describe('compatibility with values stored in format 1', () => {
   })
 })
 
-it('encodes any plain value to the same bytes as msgpackr', () => {
+it('encodes any plain value to the same bytes as msgpackr', async () => {
   const packr = new Packr({ mapsAsObjects: false })
   const plain = fc.anything({
     withDate: true,
@@ -46,7 +46,7 @@ it('encodes any plain value to the same bytes as msgpackr', () => {
       fc.constantFrom(null, undefined, true, false),
     ],
   })
-  fc.assert(
+  await fc.assert(
     fc.property(plain, (value) => {
       expect(hex(codec.encode('key', [value]).payload)).toBe(hex(packr.pack([value])))
     }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { crc32 } from './crc32.js'
 
@@ -27,8 +27,8 @@ describe('crc32', () => {
     expect(crc32(Uint8Array.of(1), -7, 1)).toBe(slowly(Uint8Array.of(1), -7))
   })
 
-  it('matches a bit-by-bit reference implementation for short and long inputs', () => {
-    fc.assert(
+  it('matches a bit-by-bit reference implementation for short and long inputs', async () => {
+    await fc.assert(
       fc.property(
         fc.uint8Array({ maxLength: 1000, size: 'max' }),
         fc.nat(1000),

@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto'
 import { CacheConfigError, CacheSerializationError } from '@mtaio/exceptions'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { at, entryWith, FOREVER, flipped, NOW } from '../../test-support/records.js'
 import { decodeRecord, encodeRecord, NO_BYTES } from '../redis/format/envelope.js'
@@ -86,10 +86,10 @@ describe('Encryption', () => {
     expect(() => one.decrypt(KEY, { ...storedBy(one), payload: storedBy(one).payload })).toThrow(/was changed/)
   })
 
-  it('rejects a truncated payload, and any flipped bit in the payload or authentication tag', () => {
+  it('rejects a truncated payload, and any flipped bit in the payload or authentication tag', async () => {
     const there = storedBy(one)
     const { payload, seal } = there
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(8 * payload.length - 1), fc.nat(8 * seal!.length - 1), (bit, bitOfSeal) => {
         const changes = [
           { payload: flipped(payload, bit) },

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { CacheSerializationError } from '../index.js'
 import { MAX_DEPTH, MSGPACK, MSGPACK_SPECIAL } from './encoded.js'
@@ -38,14 +38,14 @@ it('stores other arrays as plain MessagePack', () => {
   for (const array of [[], [1, undefined], new Array(3)]) expect(codec.encode('k', array).codec).toBe(MSGPACK)
 })
 
-it('restores any nesting of both kinds', () => {
+it('restores any nesting of both kinds', async () => {
   const named = (value: fc.Arbitrary<unknown>) => fc.dictionary(fc.constantFrom('a', 'total', ''), value)
   const { tree } = fc.letrec((tie) => {
     const items = fc.array(tie('tree'), { maxLength: 3 })
     const list = fc.tuple(items, named(tie('tree'))).map(([array, properties]) => Object.assign([...array], properties))
     return { tree: fc.oneof({ maxDepth: 3 }, fc.integer(), items, list, named(tie('tree')).map(bare)) }
   })
-  fc.assert(fc.property(tree, (value) => void expect(travel(value)).toStrictEqual(value)))
+  await fc.assert(fc.property(tree, (value) => void expect(travel(value)).toStrictEqual(value)))
 })
 
 it.each<[string, (inner: unknown) => unknown, number]>([

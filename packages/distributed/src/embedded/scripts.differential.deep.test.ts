@@ -3,7 +3,7 @@
  * versions. The replies, keys, and TTLs must match.
  */
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { plain, RespClient } from '#kit/clients/resp-client.js'
 import { type RedisServer, requireRedis, startRedisServer } from '#kit/servers/redis-server.js'
@@ -435,7 +435,7 @@ describe.runIf(requireRedis())("CacheNode's TypeScript versions of the Lua scrip
       { weight: 1, arbitrary: sweepsOfAnyTtl },
       { weight: 4, arbitrary: touchingIncrements },
     )
-    const property = fc.asyncProperty(scriptCalls, async (commands) => {
+    const property = fc.property(scriptCalls, async (commands) => {
       const [ours, theirs] = await Promise.all([run(clients[0]!, commands), run(clients[1]!, commands)])
       expectSame(ours, theirs)
       for (const reply of theirs.replies) if (Array.isArray(reply)) for (const answer of reply) answers.add(answer)
@@ -449,7 +449,7 @@ describe.runIf(requireRedis())("CacheNode's TypeScript versions of the Lua scrip
   it('end like the Lua for large records that are stored, rejected, or repeated, and leave no copy', async () => {
     const isRefusal = (reply?: Reply) => /moves no records/.test(JSON.stringify(plain(reply ?? null)))
     const histories = some(fc.oneof(largeRecords, rivalOfLargeRecords), 6)
-    const property = fc.asyncProperty(histories, async (history) => {
+    const property = fc.property(histories, async (history) => {
       const commandsFor: CommandsFor = (server) => [...history.flatMap((each) => each(server)), ['KEYS', 'temporary *']]
       const [ours, theirs] = await Promise.all([
         run(clients[0]!, commandsFor('embedded')),
@@ -464,7 +464,7 @@ describe.runIf(requireRedis())("CacheNode's TypeScript versions of the Lua scrip
   })
 
   it('reject a call with truncated or missing arguments, and leave the server running', async () => {
-    const property = fc.asyncProperty(store, fc.nat(), async (operation, random) => {
+    const property = fc.property(store, fc.nat(), async (operation, random) => {
       const [, digest, count, ...rest] = applyCommand([operation]) as [string, string, string, ...Command]
       const [keys, encodedOperations] = [rest.slice(0, -2), rest.at(-2) as Uint8Array]
       const malformed: Command[] = [

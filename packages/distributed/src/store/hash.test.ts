@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { finalise, murmur3 } from './hash.js'
 
@@ -34,7 +34,7 @@ describe('murmur3', () => {
     expect(murmur3(text, 0x9747b28c)).toBe(hash)
   })
 
-  it('hashes a string like its TextEncoder bytes, even with lone surrogates', () => {
+  it('hashes a string like its TextEncoder bytes, even with lone surrogates', async () => {
     const units = fc.array(
       fc.oneof(
         fc.integer({ min: 0, max: 0x7f }),
@@ -44,7 +44,7 @@ describe('murmur3', () => {
       ),
       { maxLength: 40 },
     )
-    fc.assert(
+    await fc.assert(
       fc.property(units, fc.integer(), (codes, seed) => {
         const text = String.fromCharCode(...codes)
         expect(murmur3(text, seed)).toBe(murmur3(String.fromCharCode(...new TextEncoder().encode(text)), seed, true))
@@ -53,8 +53,8 @@ describe('murmur3', () => {
     )
   })
 
-  it('has a finalizer that maps distinct inputs to distinct outputs', () => {
-    fc.assert(
+  it('has a finalizer that maps distinct inputs to distinct outputs', async () => {
+    await fc.assert(
       fc.property(fc.integer(), fc.integer(), (a, b) => {
         expect(finalise(a) === finalise(b)).toBe(a === b)
       }),

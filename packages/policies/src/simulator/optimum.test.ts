@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { POLICIES } from '../policies.js'
 import { Optimum } from './optimum.js'
@@ -33,8 +33,8 @@ const keysFrom = (alphabet: string, maxLength: number) =>
   fc.array(fc.constantFrom(...alphabet), { minLength: 1, maxLength, size: 'max' })
 
 describe('the optimal offline policy (Optimum)', () => {
-  it('gets as many hits as an exhaustive search of eviction choices', () => {
-    fc.assert(
+  it('gets as many hits as an exhaustive search of eviction choices', async () => {
+    await fc.assert(
       fc.property(keysFrom('abcdef', 14), fc.integer({ min: 1, max: 4 }), (keys, capacity) => {
         expect(new Optimum(requestsOf(keys)).at(capacity).hits).toBe(bestOfAll(keys, capacity))
       }),
@@ -47,8 +47,8 @@ describe('the optimal offline policy (Optimum)', () => {
     expect(new Optimum(requestsOf(['a', 'b', 'a', 'c', 'a'])).at(1).hits).toBe(2)
   })
 
-  it('gets at least as many hits as every built-in policy', () => {
-    fc.assert(
+  it('gets at least as many hits as every built-in policy', async () => {
+    await fc.assert(
       fc.property(keysFrom('abcdefghijklmnop', 200), fc.integer({ min: 1, max: 12 }), (keys, capacity) => {
         const requests = requestsOf(keys)
         const { hits } = new Optimum(requests).at(capacity)

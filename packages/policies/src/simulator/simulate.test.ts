@@ -1,5 +1,5 @@
 import { CacheConfigError } from '@mtaio/exceptions'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { FIFO, fifo } from '../fifo.js'
 import { lru } from '../lru.js'
@@ -58,8 +58,8 @@ class Closed extends FIFO {
 }
 
 describe('simulate', () => {
-  it('counts the same hits as a reference LRU', () => {
-    fc.assert(
+  it('counts the same hits as a reference LRU', async () => {
+    await fc.assert(
       fc.property(weighed, fc.integer({ min: 1, max: 14 }), (requests, capacity) => {
         const units = requests.map(([key]): Weighed => [key, 1])
         const { hits } = simulate(requestsOf(units.map(([key]) => key)), { policy: lru, capacity })
@@ -68,8 +68,8 @@ describe('simulate', () => {
     )
   })
 
-  it('counts the same hits as a reference LRU with weighted entries', () => {
-    fc.assert(
+  it('counts the same hits as a reference LRU with weighted entries', async () => {
+    await fc.assert(
       fc.property(weighed, fc.integer({ min: 1, max: 40 }), (requests, capacity) => {
         const reported = simulate(traceOf(requests), { policy: lru, capacity })
         const wanted = plainLru(requests, capacity)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { GhostQueue } from './ghost-queue.js'
 import type { HashSlots } from './hash-slots.js'
@@ -24,8 +24,8 @@ const step = fc.oneof(
 )
 
 describe('GhostQueue', () => {
-  it('matches an array model over random push, take, and trimTo calls', () => {
-    fc.assert(
+  it('matches an array model over random push, take, and trimTo calls', async () => {
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 300, size: 'max' }), (steps) => {
         const queue = new GhostQueue()
         let model: number[] = []

@@ -11,7 +11,7 @@ import * as decorators from '@mtaio/decorators'
 import { createCache } from '@mtaio/distributed'
 import { CacheConfigError } from '@mtaio/exceptions'
 import { transformSync } from 'esbuild'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterAll, expect, it } from 'vitest'
 
 const folder = mkdtempSync(join(tmpdir(), 'mtaio-model-'))
@@ -190,7 +190,7 @@ it.each([
   ['createCache', 'a wrapped function'],
   ['SQLite', 'keyThis on both'],
 ])("on %s, with %s, every read equals the twin's, and repeated reads hit", async (backend, name) => {
-  const property = fc.asyncProperty(steps, async (program) => {
+  const property = fc.property(steps, async (program) => {
     const caches = BACKENDS[backend]!()
     try {
       await run(caches, PROGRAMS[name]!, program)
@@ -200,7 +200,7 @@ it.each([
   })
   await fc.assert(property, { numRuns: backend === 'SQLite' ? 8 : 25, seed: 2027, endOnFailure: true })
 
-  const reads = fc.sample(steps, { numRuns: 1, seed: 7 })[0]!.map((step) => ({ ...step, action: 'find' }))
+  const reads = (await fc.sample(steps, { numRuns: 1, seed: 7 }))[0]!.map((step) => ({ ...step, action: 'find' }))
   const caches = BACKENDS[backend]!()
   expect(await run(caches, PROGRAMS[name]!, [...reads, ...reads])).toBeGreaterThanOrEqual(reads.length)
   for (const cache of caches) await cache.close()
@@ -220,7 +220,7 @@ it.each([
   ]),
 ])('on %s, a program with %s is refused', async (backend, name) => {
   const caches = BACKENDS[backend!]!()
-  const [program] = fc.sample(steps, { numRuns: 1, seed: 7 })
+  const [program] = await fc.sample(steps, { numRuns: 1, seed: 7 })
   await expect(run(caches, PROGRAMS[name!]!, program!)).rejects.toThrow(CacheConfigError)
   for (const cache of caches) await cache.close()
 })

@@ -1,6 +1,6 @@
 /** Tests the standalone helpers: `dump`, `restore`, `inspect`, `memoryLimit`, and `advise`. */
 import { CacheConfigError, CacheKeyError, CacheValueError } from '@mtaio/exceptions'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it, vi } from 'vitest'
 import { seededRandom } from '../../../../policies/src/testing/seeded-random.js'
 import {
@@ -95,9 +95,9 @@ describe('dump and restore', () => {
     expect([restore(other, dumped), await other.get('long')]).toEqual([1, 'newer'])
   })
 
-  it('keep the order of eviction', () => {
+  it('keep the order of eviction', async () => {
     const calls = fc.array(fc.tuple(fc.boolean(), fc.nat(15)), { maxLength: 60 })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom(EvictionPolicy.LRU, EvictionPolicy.FIFO), calls, (evictionPolicy, steps) => {
         const keysOf = (cache: TTLCache) => dump(cache).entries.map(({ key }) => key)
         const { cache } = open({ maxSize: 8, evictionPolicy })
@@ -219,7 +219,7 @@ describe('memoryLimit', () => {
     }
   })
 
-  it("estimates any value's size without throwing, and never sizes a longer string smaller", () => {
+  it("estimates any value's size without throwing, and never sizes a longer string smaller", async () => {
     const anything = fc.anything({
       withBigInt: true,
       withDate: true,
@@ -227,7 +227,7 @@ describe('memoryLimit', () => {
       withSet: true,
       withTypedArray: true,
     })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.string(), anything, fc.nat(500), fc.nat(500), (key, value, length, more) => {
         expect(sizeOf(key, value)).toSatisfy((size: number) => Number.isSafeInteger(size) && size > 0)
         const text = (length: number) => sizeOf(key, { text: 'a'.repeat(length) })

@@ -1,5 +1,5 @@
 import { CacheSerializationError } from '@mtaio/exceptions'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { at, entryWith, FOREVER, flipped, NOW } from '../../../test-support/records.js'
 import type { StoredEntry } from '../../store/cache-store.js'
@@ -62,8 +62,8 @@ function isRefused(bytes: Uint8Array, key: string): boolean {
 }
 
 describe('an encoded record', () => {
-  it('decodes to its original entry, version, and owner', () => {
-    fc.assert(
+  it('decodes to its original entry, version, and owner', async () => {
+    await fc.assert(
       fc.property(anyRecords, ({ entry, version, place, bytes }) => {
         const expected = { ...entry, version, owner: place.owner, format: 2, isTombstone: false, hasPayload: true }
         expect(decodeRecord(received(bytes), place.key)).toMatchObject(expected)
@@ -93,8 +93,8 @@ describe('an encoded record', () => {
     expect(Buffer.from(encodeRecord(entry, at(0), PLACE)).toString('hex')).toBe(fields.join('').replaceAll(' ', ''))
   })
 
-  it("is rejected if it's truncated, has an extra byte, or is read under another key", () => {
-    fc.assert(
+  it("is rejected if it's truncated, has an extra byte, or is read under another key", async () => {
+    await fc.assert(
       fc.property(anyRecords, fc.nat(255), ({ bytes, place: { key } }, more) => {
         const lengths = [...bytes.keys()]
         expect(lengths.filter((length) => !isRefused(bytes.subarray(0, length), key))).toEqual([])
@@ -104,8 +104,8 @@ describe('an encoded record', () => {
     )
   })
 
-  it('is rejected if any bit is flipped, except in the stamps that the server fills in', () => {
-    fc.assert(
+  it('is rejected if any bit is flipped, except in the stamps that the server fills in', async () => {
+    await fc.assert(
       fc.property(anyRecords, ({ bytes, place }) => {
         const bits = Array.from({ length: 8 * bytes.length }, (_, bit) => bit)
         const accepted = bits.filter((bit) => !isRefused(flipped(bytes, bit), place.key))
@@ -161,8 +161,8 @@ describe("a record's header", () => {
   /** Excludes plain numbers, which are always read in full. */
   const records = anyRecords.filter(({ bytes, entry }) => bytes[1] !== 0x40 || entry.tags.length > 0)
 
-  it('fails to decode if any bit outside the stamps is flipped', () => {
-    fc.assert(
+  it('fails to decode if any bit outside the stamps is flipped', async () => {
+    await fc.assert(
       fc.property(records, ({ bytes, entry, place }) => {
         const isAccepted = (bit: number) => {
           try {
@@ -179,8 +179,8 @@ describe("a record's header", () => {
     )
   })
 
-  it('contains every field except the payload, and fails to decode if truncated', () => {
-    fc.assert(
+  it('contains every field except the payload, and fails to decode if truncated', async () => {
+    await fc.assert(
       fc.property(records, ({ entry, version, place, bytes }) => {
         const headerLength = bytes.length - entry.payload.length
         const headerOf = (length: number) => decodeHeader(received(bytes.subarray(0, length)), place.key)
@@ -206,8 +206,8 @@ describe("a record's header", () => {
     return copy
   }
 
-  it('can be replaced without rewriting the payload, even to remove a sliding TTL', () => {
-    fc.assert(
+  it('can be replaced without rewriting the payload, even to remove a sliding TTL', async () => {
+    await fc.assert(
       fc.property(records, end, ({ entry, place: { key, depth }, bytes }, expiresAt) => {
         const lifetime = { expiresAt, sliding: undefined }
         const record = decodeRecord(touched(bytes, key, lifetime, depth), key)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { at } from '../../../test-support/records.js'
 import { matchesGlob } from '../../embedded/glob.js'
@@ -85,9 +85,9 @@ describe("a cache's Redis key names", () => {
     `)
   })
 
-  it("never collide and always start with the cache's name, for any key, tag, or namespace", () => {
+  it("never collide and always start with the cache's name, for any key, tag, or namespace", async () => {
     const many = { minLength: 10, maxLength: 10 }
-    fc.assert(
+    await fc.assert(
       fc.property(root, fc.array(path, many), fc.array(text, many), (cache, paths, names) => {
         const things = new Map([
           ['format', formatKeyOf(cache)],
@@ -109,8 +109,8 @@ describe("a cache's Redis key names", () => {
     )
   })
 
-  it('can be parsed back for entries and invalidation signals, but not for other internal keys', () => {
-    fc.assert(
+  it('can be parsed back for entries and invalidation signals, but not for other internal keys', async () => {
+    await fc.assert(
       fc.property(spaces, text, (space, name) => {
         const path = space.names.join('/')
         const parsed = Object.entries({ ...ownKeysOf(space), ...keysFor(space, name) }).map(([kind, key]) => [
@@ -159,8 +159,8 @@ describe('a namespace', () => {
     return { space, other, isWithin: names.every((name, i) => other.names[i] === name) }
   })
 
-  it('recognizes only its own entry and marker keys and those of its nested namespaces', () => {
-    fc.assert(
+  it('recognizes only its own entry and marker keys and those of its nested namespaces', async () => {
+    await fc.assert(
       fc.property(pairs, text, ({ space, other, isWithin }, name) => {
         const keys = { ...ownKeysOf(other), ...keysFor(other, name) }
         const kindsWhere = (holds: (key: string) => boolean) => Object.keys(keys).filter((kind) => holds(keys[kind]!))
@@ -175,8 +175,8 @@ describe('a namespace', () => {
     )
   })
 
-  it('builds a SCAN pattern that matches only its entries with a prefix, escaping glob characters', () => {
-    fc.assert(
+  it('builds a SCAN pattern that matches only its entries with a prefix, escaping glob characters', async () => {
+    await fc.assert(
       fc.property(pairs, text, text, fc.boolean(), ({ space, other }, prefix, rest, isPrefixed) => {
         const name = isPrefixed ? prefix + rest : rest
         expect(matches(space.patternOf(prefix), space.keyOf(name))).toBe(name.startsWith(prefix))
@@ -198,9 +198,9 @@ describe('in a Redis Cluster', () => {
     expect(slots.filter((slot) => slotOf(space.markersIn(slot)[0]!) !== slot)).toEqual([])
   })
 
-  it('all keys in one script call share a slot, even if their names contain braces', () => {
+  it('all keys in one script call share a slot, even if their names contain braces', async () => {
     const hashTagged = path.map((names) => new KeySpace('{shop}', names))
-    fc.assert(
+    await fc.assert(
       fc.property(fc.oneof(plainSpaces, hashTagged), text, (space, name) => {
         const slotsOf = (...keys: string[]) => new Set(keys.map((key) => slotOf(key))).size
         const markers = space.markersIn(slotOf(space.keyOf(name)))

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { at, entryWith, FOREVER, flipped, markerWith } from '../../../test-support/records.js'
 import { encodeRecord } from './envelope.js'
@@ -30,8 +30,8 @@ const markers: fc.Arbitrary<Marker> = fc.record({
 })
 
 describe('a namespace or tag marker', () => {
-  it('decodes to its original fields, even from the middle of a larger buffer', () => {
-    fc.assert(
+  it('decodes to its original fields, even from the middle of a larger buffer', async () => {
+    await fc.assert(
       fc.property(markers, (marker) => {
         const chunk = Uint8Array.of(0xff, ...encodeMarker(marker), 0xff)
         expect(decodeMarker(chunk.subarray(1, -1))).toEqual(marker)
@@ -40,8 +40,8 @@ describe('a namespace or tag marker', () => {
     )
   })
 
-  it("decodes as missing if it's truncated or any bit is flipped", () => {
-    fc.assert(
+  it("decodes as missing if it's truncated or any bit is flipped", async () => {
+    await fc.assert(
       fc.property(markers, (marker) => {
         const bytes = encodeMarker(marker)
         const bits = Array.from({ length: 8 * bytes.length }, (_, bit) => bit)
@@ -70,8 +70,8 @@ describe("a marker's bounded list of expireByTag times", () => {
     times.reduce((list, at, i) => withExpiration(list, { instant: 100 + i, at }), start)
   const staleSinceOf = (list: readonly Expiration[], i: number) => list.find(({ instant }) => instant >= 100 + i)!.at
 
-  it('never moves a time later when merging items, and keeps the first time exact', () => {
-    fc.assert(
+  it('never moves a time later when merging items, and keeps the first time exact', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.nat(1_000_000), { minLength: 1, maxLength: 50 }), (numbers) => {
         const times = numbers.map((each) => each + 1).sort((a, b) => a - b)
         const list = listOf(times)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import {
   ABANDONED_AFTER,
@@ -43,9 +43,9 @@ describe('missed-write notes stored under one key', () => {
     expect(add([createResolvedNote(noteOf(), NOW), old], other, NOW + RESOLVED_NOTE_TTL + 1)).toEqual([old, other])
   })
 
-  it('merge into at most eight that cover every missed write, however many writers exit', () => {
+  it('merge into at most eight that cover every missed write, however many writers exit', async () => {
     const servers = fc.subarray(['a', 'b', 'c'], { minLength: 1 })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(servers, { maxLength: 200, size: 'max' }), (sets) => {
         const left = sets.map((each, i) =>
           noteOf({ writer: i, servers: each, since: i, until: 2 * i, isAbandoned: true }),

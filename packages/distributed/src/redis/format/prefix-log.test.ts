@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { encodePrefix, MAX_PREFIX_ITEMS, PrefixLog } from './prefix-log.js'
 
@@ -13,9 +13,9 @@ function logOf(prefixes: readonly string[], first = 1): Uint8Array {
 }
 
 describe('the deleteByPrefix log', () => {
-  it('finds the latest call whose prefix matches a key', () => {
+  it('finds the latest call whose prefix matches a key', async () => {
     const text = (maxLength: number) => fc.string({ unit: fc.constantFrom('a', 'b', ':', '😀'), maxLength })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(text(3), { maxLength: 20 }), text(5), (prefixes, name) => {
         const last = Math.max(0, ...prefixes.map((prefix, i) => (name.startsWith(prefix) ? i + 1 : 0)))
         expect(new PrefixLog(logOf(prefixes), prefixes.length).lastDeletionOf(name)).toBe(last)

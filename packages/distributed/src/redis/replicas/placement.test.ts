@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { finalise, murmur3 } from '../../store/hash.js'
 import { Placement, placementKey } from './placement.js'
@@ -49,8 +49,8 @@ describe('placementKey', () => {
     expect(placementKey(key)).toBe(part)
   })
 
-  it('is idempotent', () => {
-    fc.assert(
+  it('is idempotent', async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: fc.constantFrom('{', '}', 'a') }), (key) => {
         expect(placementKey(placementKey(key))).toBe(placementKey(key))
       }),
@@ -59,8 +59,8 @@ describe('placementKey', () => {
 })
 
 describe('key placement', () => {
-  it('ranks nodes like a reference implementation of rendezvous hashing', () => {
-    fc.assert(
+  it('ranks nodes like a reference implementation of rendezvous hashing', async () => {
+    await fc.assert(
       fc.property(cluster(1), keys, (nodes, keys) => {
         const placement = new Placement(nodes)
         for (const key of keys) expect(placement.order(key)).toEqual(orderByDefinition(nodes, key))
@@ -68,8 +68,8 @@ describe('key placement', () => {
     )
   })
 
-  it('picks the top-ranked nodes as replicas, without duplicates', () => {
-    fc.assert(
+  it('picks the top-ranked nodes as replicas, without duplicates', async () => {
+    await fc.assert(
       fc.property(cluster(1), keys, fc.nat(10), (nodes, keys, count) => {
         const placement = new Placement(nodes)
         for (const key of keys) {
@@ -81,8 +81,8 @@ describe('key placement', () => {
     )
   })
 
-  it('gives each list of replicas a unique ID, or -1 if there are too many combinations', () => {
-    fc.assert(
+  it('gives each list of replicas a unique ID, or -1 if there are too many combinations', async () => {
+    await fc.assert(
       fc.property(cluster(1), keys, fc.integer({ min: 1, max: 4 }), (nodes, keys, count) => {
         const placement = new Placement(nodes)
         const chosen = new Map<number, string[]>()
@@ -100,8 +100,8 @@ describe('key placement', () => {
     expect(new Placement(KEYS.slice(0, 100)).choiceFor('key', 2)).toBe(-1)
   })
 
-  it("doesn't depend on the order in which nodes are listed", () => {
-    fc.assert(
+  it("doesn't depend on the order in which nodes are listed", async () => {
+    await fc.assert(
       fc.property(cluster(2), keys, (nodes, keys) => {
         const [one, other] = [new Placement(nodes), new Placement([...nodes].reverse())]
         for (const key of keys) expect(one.order(key)).toEqual(other.order(key))
@@ -109,8 +109,8 @@ describe('key placement', () => {
     )
   })
 
-  it("keeps the other nodes' relative order when a node is added or removed", () => {
-    fc.assert(
+  it("keeps the other nodes' relative order when a node is added or removed", async () => {
+    await fc.assert(
       fc.property(cluster(2), keys, fc.nat(), (nodes, keys, pick) => {
         const gone = nodes[pick % nodes.length]!
         const [before, after] = [new Placement(nodes), new Placement(nodes.filter((node) => node !== gone))]

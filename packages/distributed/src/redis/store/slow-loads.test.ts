@@ -1,9 +1,9 @@
 import { ManualClock } from '@mtaio/core/testing'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { SlowLoads } from './slow-loads.js'
 
-it('SlowLoads checks only the loads still in flight, however often and in whatever order they end', () => {
+it('SlowLoads checks only the loads still in flight, however often and in whatever order they end', async () => {
   const steps = fc.array(fc.option(fc.nat(9), { freq: 2 }), { maxLength: 30, size: 'max' })
   const property = fc.property(steps, (endedOrBegun) => {
     const clock = new ManualClock()
@@ -25,5 +25,5 @@ it('SlowLoads checks only the loads still in flight, however often and in whatev
     clock.advance(5000)
     expect(checked.sort()).toEqual([...running].sort())
   })
-  fc.assert(property, { numRuns: 100 })
+  await fc.assert(property, { numRuns: 100 })
 })

@@ -1,7 +1,7 @@
 /** Tests overlapping forced loads of one key in every kind of cache, with one client and with two. */
 import type { Cache, GetOrSetOptions } from '@mtaio/core'
 import { ManualClock } from '@mtaio/core/testing'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { cachePairs } from '#kit/clients/cache-pairs.js'
 import { deferred } from '../../../../core/src/testing/contract/assert.js'
@@ -153,7 +153,7 @@ describe.each(KINDS)('forced loads that overlap %s', (_, open) => {
     const changes = ['set', 'delete', 'expire', 'increment', 'touch'] as const
     const kind = fc.constantFrom('begin', 'begin', 'begin', 'begin', 'end', 'end', 'end', 'gone', 'fail', ...changes)
     const steps = fc.array(fc.tuple(kind, fc.nat(1), fc.nat(5)), { minLength: 10, maxLength: 30 })
-    const run = fc.asyncProperty(steps, async (history) => {
+    const run = fc.property(steps, async (history) => {
       const key = `k${count++}`
       const running: (Awaited<ReturnType<typeof begin>> & { at: number })[] = []
       let latest: { at: number; value: number | undefined } = { at: -1, value: undefined }

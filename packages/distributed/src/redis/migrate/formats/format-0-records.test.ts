@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { BUFFER, MSGPACK } from '../../../codec/encoded.js'
 import { ValueCodec } from '../../../codec/value-codec.js'
@@ -18,7 +18,7 @@ const kindOfMsgpack = (hex: string) => kindOf(payloadOf(MSGPACK, Buffer.from(hex
 describe("detecting a payload's storage format", () => {
   it('never reports a current payload as format 0, unless a MessagePack map is appended', async () => {
     await fc.assert(
-      fc.asyncProperty(value, fc.uint8Array({ maxLength: 300 }), fc.nat(70_000), async (any, bytes, length) => {
+      fc.property(value, fc.uint8Array({ maxLength: 300 }), fc.nat(70_000), async (any, bytes, length) => {
         const encoded = codec.encode('key', [any, Buffer.from(bytes), '\u0081'.repeat(length), 0x81, -0x7f7f])
         expect(kindOf(encoded, true)).not.toBe('format-0')
         expect(kindOf((await codec.compress(encoded)) ?? encoded, true)).not.toBe('format-0')

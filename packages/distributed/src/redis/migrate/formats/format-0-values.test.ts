@@ -1,5 +1,5 @@
 import { CacheSerializationError } from '@mtaio/exceptions'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { expectCleanRejection } from '../../../../test-support/reader-errors.js'
 import { COMPRESSIBLE, payloadsOfFormat, sampleValues } from '../../../../test-support/sample-values.js'
@@ -101,10 +101,10 @@ describe('decoding malformed format 0 payloads', () => {
     expect(decoding).toThrow(message)
   })
 
-  it('throws only CacheSerializationError for random corruption, and never pollutes Object.prototype', () => {
+  it('throws only CacheSerializationError for random corruption, and never pollutes Object.prototype', async () => {
     const changes = fc.array(fc.tuple(fc.nat(), fc.nat(255)), { minLength: 1, maxLength: 4 })
     let rejectedByReader = 0
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom(...Object.values(written)), changes, (encoded, changed) => {
         const payload = Uint8Array.from(encoded.payload)
         for (const [at, to] of changed) payload[at % payload.length] = to

@@ -1,5 +1,5 @@
 import { CacheSerializationError } from '@mtaio/exceptions'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { encodeEnvelope, tombstoneOf } from '../../../../test-support/format-1.js'
 import { crc32 } from '../../../codec/crc32.js'
@@ -83,8 +83,8 @@ describe('a format 1 record envelope', () => {
     expect(encodeEnvelope(tombstoneOf(plain.version, 0), 'k')).toHaveLength(28)
   })
 
-  it('decodes to the original record from any offset in a buffer', () => {
-    fc.assert(
+  it('decodes to the original record from any offset in a buffer', async () => {
+    await fc.assert(
       fc.property(record, fc.nat(5), (record, offset) => {
         const bytes = encodeEnvelope(record, 'k')
         expect(decodeEnvelope(bytes, 'k')).toEqual(record)
@@ -95,8 +95,8 @@ describe('a format 1 record envelope', () => {
     )
   })
 
-  it("has the same bytes after it's decoded and encoded again", () => {
-    fc.assert(
+  it("has the same bytes after it's decoded and encoded again", async () => {
+    await fc.assert(
       fc.property(record, (record) => {
         const bytes = encodeEnvelope(record, 'k')
         expect(encodeEnvelope(decodeEnvelope(bytes, 'k'), 'k')).toEqual(bytes)
@@ -115,8 +115,8 @@ describe('a format 1 record envelope', () => {
     expect(seen).toEqual(plain.version)
   })
 
-  it("is rejected if it's truncated to any length", () => {
-    fc.assert(
+  it("is rejected if it's truncated to any length", async () => {
+    await fc.assert(
       fc.property(record, (record) => {
         const bytes = encodeEnvelope(record, 'k')
         for (let length = 0; length < bytes.length; length++) refusal(bytes.subarray(0, length))
@@ -125,8 +125,8 @@ describe('a format 1 record envelope', () => {
     )
   })
 
-  it('is rejected if any bit is flipped', () => {
-    fc.assert(
+  it('is rejected if any bit is flipped', async () => {
+    await fc.assert(
       fc.property(record, (record) => {
         const bytes = encodeEnvelope(record, 'k')
         for (let bit = 0; bit < bytes.length * 8; bit++) {
@@ -139,16 +139,16 @@ describe('a format 1 record envelope', () => {
     )
   })
 
-  it('is rejected if bytes are appended', () => {
-    fc.assert(
+  it('is rejected if bytes are appended', async () => {
+    await fc.assert(
       fc.property(record, fc.uint8Array({ minLength: 1, maxLength: 8 }), (record, rest) => {
         refusal(Uint8Array.from([...encodeEnvelope(record, 'k'), ...rest]))
       }),
     )
   })
 
-  it('is rejected under any other key, even one that differs by a single bit', () => {
-    fc.assert(
+  it('is rejected under any other key, even one that differs by a single bit', async () => {
+    await fc.assert(
       fc.property(
         record,
         fc.string({ minLength: 1, maxLength: 40 }),
@@ -167,8 +167,8 @@ describe('a format 1 record envelope', () => {
     )
   })
 
-  it("can't be decoded from random bytes", () => {
-    fc.assert(
+  it("can't be decoded from random bytes", async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 80 }), fc.boolean(), (bytes, marked) => {
         if (marked && bytes.length > 0) bytes[0] = 1
         refusal(bytes)
@@ -202,8 +202,8 @@ describe('a format 1 record envelope', () => {
 })
 
 describe('versionOf', () => {
-  it("reads a record's version from its first 16 bytes, and returns undefined for fewer", () => {
-    fc.assert(
+  it("reads a record's version from its first 16 bytes, and returns undefined for fewer", async () => {
+    await fc.assert(
       fc.property(record, fc.nat(60), (record, length) => {
         const bytes = encodeEnvelope(record, 'k').subarray(0, length)
         const seen = versionOf(bytes)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { encodeCommand } from '#kit/clients/encode-command.js'
 import { type Reply, ReplyError } from './reply.js'
@@ -46,8 +46,8 @@ const reply = fc.letrec<{ reply: Reply }>((tie) => ({
 const ownError = expect.objectContaining({ name: 'Error' })
 
 describe('ReplyDecoder', () => {
-  it('decodes any replies, however the stream is split into chunks', () => {
-    fc.assert(
+  it('decodes any replies, however the stream is split into chunks', async () => {
+    await fc.assert(
       fc.property(fc.array(reply, { maxLength: 6 }), fc.array(fc.nat(5000), { maxLength: 12 }), (replies, cuts) => {
         expect(decode(Buffer.concat(replies.map(encode)), cuts).replies).toEqual(replies)
       }),
@@ -106,8 +106,8 @@ describe('ReplyDecoder', () => {
     }
   })
 
-  it('either decodes a damaged reply or rejects it with its own error', () => {
-    fc.assert(
+  it('either decodes a damaged reply or rejects it with its own error', async () => {
+    await fc.assert(
       fc.property(reply, fc.nat(), fc.nat(255), fc.array(fc.nat(300)), (valid, at, byte, cuts) => {
         const bytes = encode(valid)
         bytes[at % bytes.length] = byte
@@ -121,8 +121,8 @@ describe('ReplyDecoder', () => {
     )
   })
 
-  it('decodes any encoded command back to its arguments', () => {
-    fc.assert(
+  it('decodes any encoded command back to its arguments', async () => {
+    await fc.assert(
       fc.property(
         fc.array(
           fc.oneof(bulk, fc.string({ unit: fc.constantFrom('a', 'é', '語', '😀') }), fc.constant(new Uint8Array(5000))),
