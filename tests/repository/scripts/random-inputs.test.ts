@@ -9,6 +9,6 @@ it.each<[string, fc.Arbitrary<{ length: number }>]>([
   ['strings', fc.string({ maxLength })],
   ['byte arrays', fc.uint8Array({ maxLength })],
 ])('random %s come close to their maxLength', async (_, arbitrary) => {
-  const lengths = (await fc.sample(arbitrary, 100)).map(({ length }) => length)
+  const lengths = (await fc.sample(arbitrary, { numRuns: 100 })).map(({ length }) => length)
   expect(Math.max(...lengths)).toBeGreaterThan(0.75 * maxLength)
 })

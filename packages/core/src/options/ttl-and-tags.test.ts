@@ -24,7 +24,7 @@ it.each<[string, (options: object) => unknown]>([
 ])(
   "the options fast path for %s matches the general path's results, errors, and property reads",
   async (_method, check) => {
-    for (const sample of await fc.sample(properties, 400)) {
+    for (const sample of await fc.sample(properties, { numRuns: 400 })) {
       function outcomeOf(options: object): unknown {
         const reads: string[] = []
         for (const { name, variant, enumerable } of sample) {

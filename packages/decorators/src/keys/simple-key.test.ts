@@ -7,7 +7,7 @@ it('simpleKey returns the same key as argumentKey for every primitive that it ac
   const edgeCases = [0, -0, Number.NaN, Infinity, 1e21, 7n, '', '(7)', '#7', '\ud800', '😀']
   const everyLength = Array.from({ length: 600 }, (_, length) => 'a'.repeat(length))
   const random = fc.oneof(fc.double(), fc.integer(), fc.string(), fc.boolean())
-  const values = [...edgeCases, ...everyLength, ...(await fc.sample(random, 300))]
+  const values = [...edgeCases, ...everyLength, ...(await fc.sample(random, { numRuns: 300 }))]
   const simple = values.filter((value) => simpleKey(value) !== undefined)
   expect(simple.length).toBeGreaterThan(500)
   expect(simple.map(simpleKey)).toEqual(simple.map((value) => spellArguments([value], new ClassMarks()).plain))

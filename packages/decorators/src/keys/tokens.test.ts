@@ -19,7 +19,7 @@ it('tokens keep everything that the key and signature show', async () => {
   })
   const classes = new ClassMarks()
   let withTokens = 0
-  for (const args of await fc.sample(fc.array(anything, { maxLength: 3 }), 2000)) {
+  for (const args of await fc.sample(fc.array(anything, { maxLength: 3 }), { numRuns: 2000 })) {
     const tokens = tokensOf(args)
     if (tokens === undefined) continue
     withTokens++
