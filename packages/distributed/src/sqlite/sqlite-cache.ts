@@ -30,8 +30,8 @@ export class SqliteCache<T = any> extends SharedCacheBase<T> {
    * Creates a cache stored in the SQLite file at `path`, limited to about 1 GiB unless you set `maxBytes`. The file
    * isn't opened or created until the first operation or `start()`.
    *
-   * @throws `CacheConfigError` if an option is invalid, or with the code `NO_SQLITE` if neither `node:sqlite` (Node.js
-   *   22.13 or later) nor a supported version of `better-sqlite3` is available.
+   * @throws `CacheConfigError` if an option is invalid, or with the code `NO_SQLITE` if the runtime doesn't have
+   *   `node:sqlite`.
    * @example
    * const cache = new SqliteCache({ path: '.cache/app.db', defaultTtl: '1d' })
    * const user = await cache.getOrSet('user:7', () => db.findUser(7))

@@ -188,7 +188,7 @@ it("in SQLite, no parent entry stays stale if it's read while the retry queue is
     commit,
   ) {
     write.call(this, database, now, () => {
-      if (allowed === 0) throw Object.assign(new Error('database is locked'), { errcode: 5, code: 'SQLITE_BUSY' })
+      if (allowed === 0) throw Object.assign(new Error('database is locked'), { errcode: 5, code: 'ERR_SQLITE_ERROR' })
       allowed--
       commit()
     })

@@ -148,7 +148,5 @@ export function judgeSqlite(version: string): CheckResult[] {
   const isFrom = (first: string): boolean => version.localeCompare(first, 'en', { numeric: true }) >= 0
   if (isFrom('3.51.3') || (isFrom('3.50.7') && !isFrom('3.51')) || (isFrom('3.44.6') && !isFrom('3.45'))) return []
   const message = `this command runs SQLite ${version}, which can damage a file that several processes write to concurrently`
-  return [
-    warning(message, 'run the application on Node.js 22.22.3, 24.15, or later, or with better-sqlite3 12.8 or later'),
-  ]
+  return [warning(message, 'run the application with SQLite 3.51.3 or later, as in the official builds of Node.js 26')]
 }
