@@ -13,7 +13,7 @@ import {
   verifyHits,
   withLock,
 } from '@mtaio/core'
-import { internalsOf, scopes } from '@mtaio/core/engine'
+import { internalsOf } from '@mtaio/core/engine'
 import { withCache } from '@mtaio/decorators'
 import type { SharedCache } from '@mtaio/distributed'
 import { describe, expect, it, vi } from 'vitest'
@@ -341,8 +341,6 @@ describe.each(SETUPS)('a namespace per tenant in %s', (_name, backend, options) 
     cache.on('error', (error) => errors.push(error))
     await cache.set('unrelated', 1)
     for (let i = 0; i < KEPT; i++) cache.namespace(`kept-${i}`)
-    // Without async context tracking, a stale value in one scenario would keep another's load from being stored.
-    scopes.follow?.()
     const collect = collectorOf(cache)
     const failures: Record<string, string> = {}
     // Collections are slow, so the scenarios run concurrently and share them.

@@ -47,7 +47,7 @@ import { TransactionScope } from './transaction-scope.js'
  */
 export function aroundTransaction<R>(cache: Cache<any, any>, transaction: () => R): Promise<Awaited<R>>
 /**
- * Runs a function that contains a synchronous database transaction, as with better-sqlite3, and returns its result.
+ * Runs a function that contains a synchronous database transaction, as with `node:sqlite`, and returns its result.
  * Pass `cache.sync` as the cache.
  *
  * Inside the function, `getOrSet` bypasses the cache, `set` becomes a deletion, and invalidations are deferred. They're
@@ -65,7 +65,7 @@ export function aroundTransaction(cache: object, transaction: () => unknown): un
 function runTransaction(cache: object, transaction: () => unknown): unknown {
   const { namespace } = internalsOf(cache, 'aroundTransaction')
   neededFunction(transaction, 'the second argument of aroundTransaction')
-  if (!scopes.follow?.()) {
+  if (!scopes.hasAsyncContext) {
     throw new CacheConfigError(
       'aroundTransaction needs AsyncLocalStorage, which this runtime lacks: invalidate after the commit',
     )

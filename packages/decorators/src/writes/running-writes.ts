@@ -25,7 +25,6 @@ export async function runWrite(cache: Cache, changes: () => Changes, write: () =
   const { current } = scopes
   const outer = current?.writes?.filter((each) => writes.has(each)) ?? []
   writes.set(token, { namespace: internalsOf(cache).namespace, changes })
-  scopes.follow?.()
   scopes.open?.()
   try {
     // Await inside the scope, because Drizzle, Knex, and Prisma don't start a query until it's awaited.
@@ -43,7 +42,7 @@ export async function runWrite(cache: Cache, changes: () => Changes, write: () =
 export function ownChangesIn(namespace: CacheNamespace<unknown>): readonly Changes[] {
   if (writes.size === 0) return NONE
   // Without `AsyncLocalStorage`, as in browsers, any call may be a running writer's.
-  const tokens = scopes.follow?.() ? (scopes.current?.writes ?? []) : [...writes.keys()]
+  const tokens = scopes.hasAsyncContext ? (scopes.current?.writes ?? []) : [...writes.keys()]
   return tokens.flatMap((token) => {
     const write = writes.get(token)
     return write?.namespace === namespace ? [write.changes()] : []

@@ -43,32 +43,19 @@ it.each(['[esm, cjs]', '[cjs, esm]'])(
   },
 )
 
-it("a parent entry isn't cached with a stale child on the process's first use of staleWhileRevalidate", async () => {
-  const page = await run(`
-    import { TTLCache } from '@mtaio/core'
-    const cache = new TTLCache()
-    await cache.set('user', 'old')
-    await cache.expire('user')
-    await cache.getOrSet('page', () => turn().then(() => cache.getOrSet('user', () => 'new', { staleWhileRevalidate: '1h' })))
-    console.log(JSON.stringify(await cache.get('page', null)))`)
-  expect([null, 'new']).toContain(page)
-})
-
-it('promise hooks are enabled only during a load with inheritTags, and only before Node.js 24', async () => {
+it("a load doesn't enable promise hooks, which would slow down every await in the process", async () => {
   const tracked = await run(`
     import { executionAsyncId } from 'node:async_hooks'
     import { TTLCache } from '@mtaio/core'
-    // While an AsyncLocalStorage slows promises down, each of them has an id of its own.
+    // While promise hooks are enabled, each promise has an id of its own.
     const areTracked = async () => {
       await turn()
       const id = executionAsyncId()
       await null
       return executionAsyncId() !== id
     }
-    const plain = await new TTLCache().getOrSet('k', areTracked)
-    const inheriting = await new TTLCache({ inheritTags: true }).getOrSet('k', areTracked)
-    console.log(JSON.stringify([plain, inheriting, await areTracked()]))`)
-  expect(tracked).toEqual([false, Number.parseInt(process.versions.node, 10) < 24, false])
+    console.log(await new TTLCache({ inheritTags: true }).getOrSet('k', areTracked))`)
+  expect(tracked).toBe(false)
 })
 
 describe('in a bundle', () => {

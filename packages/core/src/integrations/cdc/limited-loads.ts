@@ -47,8 +47,6 @@ export class LimitedLoads {
 
   /** Returns a function that calls `load` once it has a slot. */
   wrap<T>(limit: LoadLimit, namespace: ScopedNamespace, request: LoadRequest<T, unknown>, load: Load<T>): Load<T> {
-    // Enable async context tracking, so a nested load can find its parent even after the parent's first `await`.
-    scopes.follow?.()
     return async (context: LoadContext<T>) => {
       const run = scopes.load
       if (run === undefined) return load(context)

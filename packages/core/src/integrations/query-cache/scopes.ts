@@ -52,11 +52,6 @@ export class Scopes {
     noteWrite() {},
   }
 
-  constructor() {
-    // Enable async tracking of loaders. Before Node.js 24, a loader is otherwise only detected until its first `await`.
-    loads.follow?.()
-  }
-
   get current(): Scope | undefined {
     return this.#storage.getStore()
   }

@@ -76,8 +76,8 @@ const MISS_CHECKS: Required<OptionChecks<Pick<CheckedLoading, MissOption>>> = {
   tags: tagsOf,
   timeout: parseWait,
   softTimeout: parseWait,
-  staleWhileRevalidate: checkStaleWindow,
-  staleIfError: checkStaleWindow,
+  staleWhileRevalidate: parseDurationOrZero,
+  staleIfError: parseDurationOrZero,
   errorTtl: parseDurationOrZero,
   jitter(value, name) {
     const share = numberOf(value)
@@ -98,13 +98,6 @@ const CHECKS: Required<OptionChecks<typeof DEFAULTS>> = {
   fingerprint: checkText,
   schema: checkSchema,
   signal: (value, name) => valid(typeof value?.addEventListener === 'function', name, 'an AbortSignal', value),
-}
-
-function checkStaleWindow(value: Duration, name: string): number {
-  const ms = parseDurationOrZero(value, name)
-  // Enable async context tracking, so that a load can detect when a nested cache call returns a stale value.
-  if (ms > 0) scopes.follow?.()
-  return ms
 }
 
 /**
