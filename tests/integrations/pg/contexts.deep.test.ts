@@ -1,4 +1,4 @@
-/** Runs the scope tests on the latest pg and on Node.js 24, which implements `AsyncLocalStorage` differently. */
+/** Runs the scope tests on the latest pg. */
 import { testScopes } from './scope-rules.js'
 
 testScopes('pg')

@@ -63,7 +63,7 @@ it('expires entries under fake timers that replace performance.timeOrigin with a
   expect(sync.get('key')).toBeUndefined()
 })
 
-it('never passes setTimeout a negative delay, which newer Node.js versions warn about', () => {
+it('never passes setTimeout a negative delay, which Node.js warns about', () => {
   using spy = vi.spyOn(globalThis, 'setTimeout')
   const cancels = [systemClock.setTimer(nothing, -5), setWaitingTimer(systemClock, nothing, -5)]
   for (const cancel of cancels) cancel()

@@ -2,7 +2,7 @@ import { systemClock } from '@mtaio/core/engine'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { LoopClock } from './loop-clock.js'
 
-it('LoopClock never passes setTimeout a negative delay, which Node.js 21 and later warn about', () => {
+it('LoopClock never passes setTimeout a negative delay, which Node.js warns about', () => {
   vi.spyOn(globalThis, 'setTimeout')
   onTestFinished(() => void vi.restoreAllMocks())
   new LoopClock().setTimer(() => undefined, -5)

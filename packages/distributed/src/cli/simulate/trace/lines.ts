@@ -52,7 +52,7 @@ export function displayName(source: string): string {
   return source === STDIN ? 'stdin' : source
 }
 
-/** `readline` doesn't fit: it can't limit a line's length, and in Node.js 24 it also splits a key at U+2028. */
+/** `readline` doesn't fit: it can't limit a line's length, and it also splits a key at U+2028. */
 async function* splitLines(chunks: AsyncIterable<string>): AsyncGenerator<string[]> {
   let unfinished = ''
   let endedWithCr = false
