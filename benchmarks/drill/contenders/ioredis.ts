@@ -7,6 +7,7 @@
  * - Only products and reviews are cached, not whole pages, so a change doesn't have to invalidate a list of pages.
  * - A changed product is deleted twice, in case an in-flight load has stored the stale row.
  */
+// This stays at version 8, because later versions don't accept an ioredis client.
 import { RedisStore as RedisSessionStore } from 'connect-redis'
 import { Redis } from 'ioredis'
 import { RedisStore as RedisRateLimitStore, type RedisReply } from 'rate-limit-redis'
