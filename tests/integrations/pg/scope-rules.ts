@@ -1,4 +1,4 @@
-/** Which SELECTs of `cachedDriver` may be hits. Two files run these tests, each on its own version of Node. */
+/** Which SELECTs of `cachedDriver` may be hits. Two files run these tests, each on its own version of pg. */
 import { connect } from 'node:net'
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { CacheConfigError, TTLCache } from '@mtaio/core'

@@ -1,7 +1,4 @@
-/**
- * Runs the scope tests on the oldest supported Node.js and pg. scripts/lib/test-files.mjs selects that Node.js version
- * because the file name contains "scope".
- */
+/** Runs the scope tests on the oldest supported pg. */
 import { testScopes } from './scope-rules.js'
 
 testScopes('pg-oldest')

@@ -36,7 +36,7 @@ export function loadDriver(): Driver {
   const sqlite = process.getBuiltinModule('node:sqlite') as NodeSqlite | undefined
   if (sqlite === undefined) {
     const text = 'a cache in a file needs node:sqlite, which this runtime lacks or has disabled'
-    throw new CacheConfigError(`${text}: use Node.js without --no-experimental-sqlite, Bun, or Deno`, {
+    throw new CacheConfigError(`${text}: use Node.js 26 or later without --no-experimental-sqlite, Bun, or Deno`, {
       code: 'NO_SQLITE',
     })
   }
