@@ -10,7 +10,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 import { NPX_FOLDER } from './lib/command-line.mjs'
-import { pnpm, root, run } from './lib/run.mjs'
+import { pnpm, root, run, STANDALONE } from './lib/run.mjs'
 
 const FRAMEWORKS = 'tests/integrations/frameworks'
 const WORKSPACE = ['.', 'examples', 'packages/core', 'packages/decorators', 'packages/distributed']
@@ -25,10 +25,8 @@ const KEEP_RANGE = [
   /^(keyv@|@keyv\/)/,
   // These run the Prisma 7 recipes. Prisma 8 has a different API.
   /^(prisma|@prisma\/.*)@\^7/,
-  // Apollo Server and @nestjs-cls/transactional don't accept later major versions of these peers.
-  /^(graphql|nestjs-cls)@/,
-  // The recipe for shared queues works around a problem that p-queue 10 no longer has.
-  /^p-queue@/,
+  // The Drizzle adapter for nestjs-cls doesn't accept later major versions of these peers.
+  /^(nestjs-cls|@nestjs-cls\/transactional)@/,
   // The core package tests undici 7, and the root tests the newest version.
   /^undici@\^7/,
 ]
@@ -72,7 +70,7 @@ await runPnpm('.', ['update', '--recursive', ...libraries])
 // A recursive update doesn't print the versions that it installed.
 await runPnpm('.', ['list', '--recursive', '--depth=0', ...libraries])
 requestLatest(FRAMEWORKS)
-await runPnpm(FRAMEWORKS, ['update', '--ignore-workspace'])
+await runPnpm(FRAMEWORKS, ['update', ...STANDALONE])
 
 if (!values['install-only']) {
   const args = ['scripts/test.mjs', '--deep', ...(filters.length > 0 ? filters : TESTS)]

@@ -38,21 +38,21 @@ const FIRST_RELEASE = {
   imports: `${H3}import { defineCachedEventHandler, defineNitroPlugin, useRuntimeConfig, useStorage } from 'nitro/runtime'\n`,
   config: '',
 }
-const CANDIDATE = {
+const LATEST = {
   imports: `${H3}import { defineCachedHandler as defineCachedEventHandler } from 'nitro/cache'
     ${blockWith('rare-cases.md', 'nitro/storage')}`,
   config: `serverDir: '.', ${spanWith('frameworks.md', 'cache: { driver')}`,
 }
 
 /** In development, Nitro 3 imports its own dependencies from the application, where only npm puts them. */
-function link(name: string, folder: string): void {
-  const installed = realpathSync(new URL(`node_modules/${name}`, import.meta.url))
+const link = (dependency: string) => (folder: string) => {
+  const installed = realpathSync(new URL(`node_modules/${dependency}`, import.meta.url))
   symlinkSync(dirname(installed), join(folder, 'node_modules'))
 }
 
-/** The release candidate expects the application to install unstorage and a bundler. */
-function linkCandidate(name: string, folder: string): void {
-  const packages = { [name]: 'nitro-rc', unstorage: 'unstorage-2', rolldown: '.pnpm/node_modules/rolldown' }
+/** After 3.0.0, Nitro expects the application to install unstorage and a bundler. */
+function linkLatest(folder: string): void {
+  const packages = { nitro: 'nitro', unstorage: 'unstorage-2', rolldown: '.pnpm/node_modules/rolldown' }
   mkdirSync(join(folder, 'node_modules'))
   for (const [alias, path] of Object.entries(packages)) {
     symlinkSync(realpathSync(new URL(`node_modules/${path}`, import.meta.url)), join(folder, 'node_modules', alias))
@@ -60,9 +60,9 @@ function linkCandidate(name: string, folder: string): void {
 }
 
 const VERSIONS = [
-  { version: '2', name: 'nitropack', install: link, imports: '', config: '' },
-  { version: '3.0.0', name: 'nitro', install: link, ...FIRST_RELEASE },
-  { version: '3-rc', name: 'nitro', install: linkCandidate, ...CANDIDATE },
+  { version: '2', name: 'nitropack', install: link('nitropack'), imports: '', config: '' },
+  { version: '3.0.0', name: 'nitro', install: link('nitro-3.0.0'), ...FIRST_RELEASE },
+  { version: '3', name: 'nitro', install: linkLatest, ...LATEST },
 ]
 
 describe.each(VERSIONS)('Nitro $version', ({ version, name, install, imports, config }) => {
@@ -72,7 +72,7 @@ describe.each(VERSIONS)('Nitro $version', ({ version, name, install, imports, co
   beforeAll(() => {
     rmSync(folder, { recursive: true, force: true })
     mkdirSync(folder, { recursive: true })
-    install(name, folder)
+    install(folder)
   })
 
   function writeApplication(plugin: string): void {

@@ -120,8 +120,12 @@ describe('Apollo Server', () => {
   const { ApolloServer } = require('@apollo/server')
   const responseCache = require('@apollo/server-plugin-response-cache').default
   const typeDefs = `enum CacheControlScope { PUBLIC PRIVATE }
-    directive @cacheControl(maxAge: Int, scope: CacheControlScope) on FIELD_DEFINITION
-    type Query { api: String @cacheControl(maxAge: 60), me: String @cacheControl(maxAge: 60, scope: PRIVATE) }`
+    directive @cacheControl(maxAge: Int, scope: CacheControlScope!, inheritMaxAge: Boolean)
+      on FIELD_DEFINITION | OBJECT | INTERFACE | UNION
+    type Query {
+      api: String @cacheControl(maxAge: 60, scope: PUBLIC)
+      me: String @cacheControl(maxAge: 60, scope: PRIVATE)
+    }`
 
   async function open(app: Deployment, name = 'shop') {
     const me = vi.fn((_root: unknown, _args: unknown, { user }: { user?: string }) => user ?? 'anonymous')
