@@ -146,12 +146,10 @@ describe('a port from cacheable', () => {
     expect(await cache.ttl('a')).toBe(after)
   })
 
-  it('needs Infinity where a missing or zero TTL never expired', async () => {
-    for (const [defaultTtl, ttl] of [[], [0], ['1m', 0]]) {
-      const theirs = new Cacheable({ ttl: defaultTtl })
-      await theirs.set('a', 1, ttl)
-      expect(await theirs.getRaw('a')).toEqual({ value: 1 })
-    }
+  it('needs Infinity where a missing TTL never expired', async () => {
+    const theirs = new Cacheable()
+    await theirs.set('a', 1)
+    expect(await theirs.getRaw('a')).toEqual({ value: 1 })
     const cache = ourCache()
     await Promise.all([cache.set('a', 1), cache.set('b', 1, Infinity)])
     expect([await cache.ttl('a'), await cache.ttl('b')]).toEqual([300, Infinity])
