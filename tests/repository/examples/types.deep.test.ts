@@ -1,4 +1,4 @@
-/** Compiles the examples and type tests with TypeScript 5.9, which users have. TypeScript 7 checks the other tests. */
+/** Compiles the examples and type tests with TypeScript 6, which writes the declarations. TypeScript 7 checks the other tests. */
 import { readFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -11,7 +11,7 @@ const root = fileURLToPath(new URL('../../../', import.meta.url))
 const PATH_FOR_USERS = /^examples\/|types\.test\.ts$/
 const STATES_TYPES = /expectTypeOf[(<]|^\s*\/\/ @ts-expect-error/m
 
-it('the examples and type tests compile with TypeScript 5.9', () => {
+it('the examples and type tests compile with TypeScript 6', () => {
   const { config } = ts.readConfigFile(join(root, 'tsconfig.json'), ts.sys.readFile)
   const { options, fileNames } = ts.parseJsonConfigFileContent(config, ts.sys, root)
   const nameOf = (path: string) => relative(root, path).replaceAll('\\', '/')
