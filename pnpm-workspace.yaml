@@ -5,8 +5,7 @@ packages:
   - examples
   - docs
   - scripts/typescript-7
-# An installation from a git URL runs the user's pnpm here. It must not fetch the version that package.json pins, which fails
-# behind a mirror without signatures.
+# Another version of pnpm must not fetch the one that package.json pins, which fails behind a mirror without signatures.
 pmOnFail: ignore
 allowBuilds:
   es5-ext: false

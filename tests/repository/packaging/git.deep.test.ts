@@ -18,11 +18,18 @@ import {
 /** Users may have a different pnpm version from the one that package.json pins. */
 const OTHER_PNPM = 'pnpm@12.30.0'
 
-/** Commits the files as they are now to a new repository, so that neither history nor a clean checkout is needed. */
-async function repositoryOfWorkingTree() {
+/**
+ * Commits the files as they are now to a new repository, so that neither history nor a clean checkout is needed.
+ *
+ * @param fields - Replaces these fields of the root manifest.
+ */
+async function repositoryOfWorkingTree(fields: object = {}) {
   const folder = temporaryFolder()
   await run(folder, 'git', 'init', '--quiet')
   await run(folder, 'git', '--work-tree', root, 'add', '--all')
+  const manifest = { ...JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')), ...fields }
+  writeFileSync(join(folder, 'package.json'), JSON.stringify(manifest))
+  await run(folder, 'git', 'add', 'package.json')
   const author = ['-c', 'user.name=test', '-c', 'user.email=test@example.org', '-c', 'commit.gpgsign=false']
   await run(folder, 'git', ...author, 'commit', '--quiet', '--no-verify', '--message', 'The working tree')
   return { url: `git+${pathToFileURL(folder)}`, commit: await run(folder, 'git', 'rev-parse', 'HEAD') }
@@ -65,7 +72,8 @@ it('another pnpm version runs in the repository without switching to the pinned 
 
 it('installs from a git URL with pnpm, and exposes the packages as mtaio/*', async () => {
   const project = emptyProject()
-  const { url, commit } = await repositoryOfWorkingTree()
+  // pnpm would download the pinned version, and it refuses that if the tests' registry is a mirror without signatures.
+  const { url, commit } = await repositoryOfWorkingTree({ packageManager: undefined })
   writeFileSync(join(project, 'pnpm-workspace.yaml'), `allowBuilds:\n  "mtaio@${url}#${commit}": true\n`)
   await run(project, 'npx', '-y', OTHER_PNPM, 'add', url)
 
