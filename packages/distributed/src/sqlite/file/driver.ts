@@ -3,6 +3,7 @@
  * use SQLite never load it, so they also run in runtimes that lack it.
  */
 import { CacheConfigError } from '@mtaio/exceptions'
+import { checkNodeVersion } from '../../builtins.js'
 
 export type SqlValue = string | number | Uint8Array | null
 
@@ -25,6 +26,7 @@ export type Driver = (path: string, isReadOnly: boolean) => Connection
 /** The part of `node:sqlite` that the cache uses. Node.js's own types describe rows as objects, even in array mode. */
 interface NodeSqlite {
   DatabaseSync: new (path: string, options: { readOnly: boolean }) => NodeDatabase
+  StatementSync: { prototype: { setReturnArrays?: unknown } }
 }
 
 interface NodeDatabase extends Connection {
@@ -33,9 +35,10 @@ interface NodeDatabase extends Connection {
 
 /** @throws CacheConfigError `'NO_SQLITE'` if the runtime doesn't have `node:sqlite` */
 export function loadDriver(): Driver {
+  checkNodeVersion()
   const sqlite = process.getBuiltinModule('node:sqlite') as NodeSqlite | undefined
-  if (sqlite === undefined) {
-    const text = 'a cache in a file needs node:sqlite, which this runtime lacks or has disabled'
+  if (sqlite?.StatementSync.prototype.setReturnArrays === undefined) {
+    const text = 'a cache in a file needs node:sqlite, which is missing, outdated, or disabled in this runtime'
     throw new CacheConfigError(`${text}: use Node.js 26 or later without --no-experimental-sqlite, Bun, or Deno`, {
       code: 'NO_SQLITE',
     })
