@@ -56,7 +56,9 @@ describe('the type of a wrapped function', () => {
   it('infers parameter types from their default values', () => {
     const list = withCache(anything)(async (tenant: string, page = 1, { size = 20 } = {}) => [tenant, page, size])
     type Options = { size?: number | undefined }
-    expectTypeOf(list).parameters.toEqualTypeOf<[tenant: string, page?: number, options?: Options]>()
+    expectTypeOf(list).parameters.toEqualTypeOf<
+      [tenant: string, page?: number | undefined, options?: Options | undefined]
+    >()
     const sum = withCache(anything)((first = 1, ...others: number[]) => others.reduce((a, b) => a + b, first))
     expectTypeOf(sum).toEqualTypeOf<Cached<(first?: number, ...others: number[]) => Promise<number>>>()
   })
