@@ -176,7 +176,9 @@ describe.runIf(requireRedis())('a Redis Cluster client after its process was fro
   it('probes each master through a user-supplied client before the first increments, but not later ones', async () => {
     const proxies = await startBehindProxies()
     const tested = new Set<FaultProxy>()
-    for (const proxy of proxies) proxy.refuse = ([name]) => void (/getrange/i.test(name!) && tested.add(proxy))
+    // A probe names the script's first key, which is a marker. Background work may also read records with GETRANGE.
+    const isProbe = ([name, key]: readonly string[]) => /getrange/i.test(name!) && key!.startsWith('mtaio#')
+    for (const proxy of proxies) proxy.refuse = (words) => void (isProbe(words) && tested.add(proxy))
     const client = new Cluster([{ host: '127.0.0.1', port: proxies[0]!.port }])
     closeAfterTest(() => client.disconnect())
     const cache = new DistributedCache<unknown>({ nodes: [client], ...OPTIONS })
