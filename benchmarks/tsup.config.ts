@@ -5,8 +5,8 @@ const BUNDLED = ['test-support', 'measure/random', 'faults/history']
 const COMMON: Options = { format: 'esm', target: 'node26', outDir: 'dist', silent: true }
 
 /**
- * Node.js doesn't resolve the sources' `.js` imports to TypeScript files, so each file is compiled to JavaScript in `dist/`. Packages aren't bundled, so that
- * each library is measured as it's installed in `node_modules`.
+ * Node.js doesn't resolve the sources' `.js` imports to TypeScript files, so each file is compiled to JavaScript in
+ * `dist/`. Packages aren't bundled, so that each library is measured as it's installed in `node_modules`.
  */
 export default defineConfig([
   {
