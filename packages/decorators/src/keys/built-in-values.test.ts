@@ -16,6 +16,7 @@ it.each([
   ['new Set([1])', '(Set("1"))'],
   ['new ArrayBuffer(1)', '(ArrayBuffer(00))'],
   ['new DataView(new ArrayBuffer(1))', '(DataView(00))'],
+  ['Float16Array.of(1)', '(Float16Array(003c))'],
   ['Uint8Array.of(255)', '(Uint8Array(ff))'],
 ])('%s has the same key in every realm', (source, key) => {
   expect([keyOf(vm.runInThisContext(source)), keyOf(vm.runInNewContext(source))]).toEqual([key, key])
@@ -28,6 +29,25 @@ it.each(['Date', 'Map', 'URLSearchParams'])(
     expect(() => keyOf(value)).toThrow(CacheKeyError)
   },
 )
+
+it("the groups of a URLPattern have an object literal's key", () => {
+  const groups = vm.runInThisContext("new URLPattern({ pathname: '/:id' }).exec('https://a.test/7').pathname.groups")
+  expect(keyOf(groups)).toBe(keyOf({ id: '7' }))
+})
+
+it('rejects an argument that inherits data through an empty prototype', () => {
+  expect(() => keyOf(Object.create(Object.create({ tenant: 1 })))).toThrow(CacheKeyError)
+  const tenants = new Proxy({}, { get: (target, name) => (name === 'tenant' ? 1 : Reflect.get(target, name)) })
+  expect(() => keyOf(Object.create(tenants))).toThrow(CacheKeyError)
+})
+
+it("raw JSON isn't mistaken for an object with the same property, or turned into one", () => {
+  const raw = vm.runInThisContext("JSON.rawJSON('1')")
+  const lookalike = Object.assign(Object.create(null), raw)
+  const marks = new ClassMarks()
+  expect(spellArguments([raw], marks)).not.toEqual(spellArguments([lookalike], marks))
+  expect(JSON.stringify(Snapshot.take([{ raw }], false).restore([{ raw }], true))).toBe('[{"raw":1}]')
+})
 
 describe.each([
   ['useFakeTimers', () => vi.useFakeTimers({ now: 5 })],
