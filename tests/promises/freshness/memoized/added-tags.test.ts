@@ -1,7 +1,8 @@
 /** A deploy adds `tags` or `resultTags` to a memoized function, and both versions run for a while. */
 import type { Cache } from '@mtaio/core'
-import { memoize } from '@mtaio/decorators'
+import { cachePut, memoize } from '@mtaio/decorators'
 import { describe, expect, it, vi } from 'vitest'
+import { cachePairs } from '#kit/clients/cache-pairs.js'
 import { inScenario, ONE_SERVER } from '#kit/simulated/scenario.js'
 
 type Id = string | number
@@ -14,9 +15,58 @@ function database() {
     row,
     query,
     untagged: (cache: Cache) => memoize(cache, query, { namespace: 'find' }),
+    withTags: (cache: Cache) => memoize(cache, query, { namespace: 'find', tags: ['users'] }),
     withResultTags: (cache: Cache) => memoize(cache, query, { namespace: 'find', resultTags: () => ['users'] }),
   }
 }
+
+// A deploy empties a cache in memory.
+const shared = cachePairs().filter(([name]) => ['in a file', 'on Redis'].includes(name))
+
+describe.each(shared)('a deploy that adds `tags`, %s', (_, open) => {
+  it.each([7, 'ada'])("reloads the result for %o that `deleteByTag` couldn't reach", async (id) => {
+    const [old, current] = await open()
+    const { row, untagged, withTags } = database()
+    await untagged(old)(id)
+    row.name = 'Grace'
+    await current.deleteByTag('users')
+    expect(await withTags(current)(id)).toEqual({ name: 'Grace' })
+  })
+
+  it("doesn't serve that result as a stale value either", async () => {
+    const [old, current] = await open()
+    const options = { namespace: 'find', staleIfError: '1h' }
+    const before = memoize(old, async (_id: Id) => 'Ada', options)
+    await before(7)
+    await old.expire(before.keyOf(7))
+    const after = memoize(current, (_id: Id) => Promise.reject(new Error('down')), { ...options, tags: ['users'] })
+    await expect(after(7)).rejects.toThrow('down')
+  })
+
+  it('loads twice while the old version and callers with different tags all run', async () => {
+    const [old, current] = await open()
+    const { query, untagged } = database()
+    let caller = 0
+    const versions = [untagged(old), memoize(current, query, { namespace: 'find', tags: () => [`caller:${caller}`] })]
+    for (; caller < 20; caller++) for (const find of versions) await find(7)
+    expect(query).toHaveBeenCalledTimes(2)
+  })
+
+  it('still uses the results of `cachePut`, of a bare `set` before `getOrSet`, and in `originals`', async () => {
+    const [old, current] = await open()
+    const { query, untagged, withTags } = database()
+    const find = withTags(current)
+    await cachePut(current, { namespace: 'find', key: (id: Id) => id })(async (_id: Id) => ({ name: 'Alan' }))(7)
+    expect(await find(7)).toEqual({ name: 'Alan' })
+
+    await old.set('primed', 'kept')
+    expect(await current.getOrSet('primed', () => 'loaded', { tags: ['users'] })).toBe('kept')
+
+    await untagged(old.namespace('tokens', { originals: true }))(7)
+    await withTags(current.namespace('tokens', { originals: true }))(7)
+    expect(query).toHaveBeenCalledTimes(1)
+  })
+})
 
 describe.each([7, 'ada'])('a deploy that adds `resultTags`, called with %o', (id) => {
   it('loads once per version while both run', () =>
