@@ -38,6 +38,19 @@ export class SeededRandom {
     return values[this.integer(values.length)]!
   }
 
+  /**
+   * Returns a shuffled copy (Fisher-Yates). Sorting with a random comparator would depend on the runtime's sorting
+   * algorithm.
+   */
+  shuffled<V>(values: readonly V[]): V[] {
+    const copy = [...values]
+    for (let last = copy.length - 1; last > 0; last--) {
+      const other = this.integer(last + 1)
+      ;[copy[last], copy[other]] = [copy[other]!, copy[last]!]
+    }
+    return copy
+  }
+
   /** Picks a name, with a probability proportional to its weight. */
   weighted<N extends string>(weights: Readonly<Record<N, number>>): N {
     let total = 0
