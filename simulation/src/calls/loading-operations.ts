@@ -1,7 +1,7 @@
 /** Runs and records the operations that may call a loader, including the decorators. */
 
 import type { GetOrSetOptions, LoadMany } from '@mtaio/core'
-import { UNMARKED } from '@mtaio/core/engine'
+import { UNMARKED, WITH_RESULT_TAGS } from '@mtaio/core/engine'
 import { cacheEvict, cachePut, invalidateAll, withCache } from '@mtaio/decorators'
 import { scopes } from '../../../packages/core/src/async/scope.js'
 import type { Call } from '../recording/call.js'
@@ -110,9 +110,9 @@ function plainScriptOf(actor: Actor, step: Step): LoadScript {
   return { ...scriptOf(actor, step), lateTags: step.resultTags, lateTtl: undefined, isDecorated: true }
 }
 
-/** Returns the options that a decorated function loads with. It only accepts entries with its own fingerprint. */
+/** Returns the options that a decorated function loads with. Its fingerprint says whether it has `resultTags`. */
 function cachedOptionsOf({ cached, resultTags }: Step): GetOrSetOptions {
-  return { ...cached, fingerprint: resultTags === undefined ? UNMARKED : 'resultTags' }
+  return { ...cached, fingerprint: resultTags === undefined ? UNMARKED : WITH_RESULT_TAGS }
 }
 
 function optionsOf(actor: Actor, step: Step): GetOrSetOptions {
