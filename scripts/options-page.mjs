@@ -13,7 +13,7 @@ const PAGE = new URL('docs/options.md', root)
 /** The types that need no explanation, besides those in lower case. */
 const BUILT_IN_TYPES = ['AbortSignal', 'Date', 'URL']
 /** The types that their option's description explains. */
-const DESCRIBED_TYPES = ['EncryptionKey', 'NodeInput', 'Password', 'QuorumMode', 'TlsOptions']
+const DESCRIBED_TYPES = ['EncryptionKey', 'NodeInput', 'Password', 'QuorumMode', 'TemporalInstant', 'TlsOptions']
 /** TSDoc repeats each option's units for editor hovers, whereas the page explains them once. */
 const UNITS = /, in (?:seconds|bytes) or as a (?:duration )?string(?: such as `[^`]*`)?| Numbers are in seconds\./g
 const TABLE = /(<!-- options: (\S+) (\w+)(?: without ([\w ]+))? -->\n)[\s\S]*?(<!-- end -->)/g

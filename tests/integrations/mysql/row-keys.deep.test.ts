@@ -1,4 +1,5 @@
 /** A filter value and the bytes in the log get the same row key whenever the server treats them as equal. */
+/// <reference lib="esnext.temporal" />
 import { CacheConfigError, CacheKeyError } from '@mtaio/core'
 import mysql from 'mysql2/promise'
 import { expect, it } from 'vitest'
@@ -139,6 +140,13 @@ onBothServers(({ kind, open }) => {
   ])('rows() throws CacheKeyError when a %s column is filtered by %j', async (type, value) => {
     const { db } = await followColumn(type, [null])
     expect(() => db.rows('items', { value })).toThrow(CacheKeyError)
+  })
+
+  it('a Temporal.PlainDate in any calendar has the tags of its ISO date', async () => {
+    const { db } = await followColumn('date', [null])
+    const day = Temporal.PlainDate.from('2030-01-02')
+    const tags = db.rows('items', { value: [day, day.withCalendar('hebrew')] })
+    expect(tags).toEqual(db.rows('items', { value: '2030-01-02' }))
   })
 
   it("a tag created before an ENUM's labels were reordered still invalidates its entry", async () => {

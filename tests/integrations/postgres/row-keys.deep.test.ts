@@ -1,4 +1,5 @@
 /** `rows()` and the triggers produce the same row key for values that PostgreSQL treats as equal, or `rows()` throws. */
+/// <reference lib="esnext.temporal" />
 import { CacheConfigError, CacheKeyError } from '@mtaio/core'
 import { type ColumnValue, postgresSetup } from '@mtaio/core/postgres'
 import * as fc from 'fast-check'
@@ -66,6 +67,13 @@ describe.runIf(HAS_POSTGRES)('PostgreSQL row keys', () => {
         expect(tags).toEqual([...recorded, '*'].map((key) => `pg:things:${key}`))
       }),
     )
+  })
+
+  it('are the same for a Temporal.PlainDate in any calendar as for its ISO date', async () => {
+    const { db } = await (await postgres.open('create table days (day date)', { days: ['day'] })).follow()
+    const day = Temporal.PlainDate.from('2030-01-02')
+    expect(db.rows('days', { day: [day, day.withCalendar('hebrew')] })).toEqual(db.rows('days', { day: '2030-01-02' }))
+    expect(() => db.rows('days', { day: day.toZonedDateTime('UTC') as never })).toThrow(CacheKeyError)
   })
 
   it('are created for each value in a list, and fall back to the table tag above 500 values', async () => {

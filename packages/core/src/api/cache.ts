@@ -5,6 +5,7 @@
  *
  * When an overload has no doc comment, editors show the first overload's, so that comment must describe both.
  */
+
 import type { CacheEvents, CacheStats } from './events.js'
 import type {
   ConsistencyOptions,
@@ -23,6 +24,7 @@ import type {
   TransactionOptions,
 } from './options.js'
 import type { StandardSchema } from './schema.js'
+import type { TemporalDuration } from './temporal.js'
 import type { CacheEntry, Duration } from './values.js'
 
 /** An optimistic cache transaction. It can read its own writes, but other callers don't see them until it commits. */
@@ -159,7 +161,7 @@ export interface Cache<T = any, Input = T> extends AsyncDisposable, AsyncIterabl
    * @deprecated Your loader can return `undefined`, which causes a `CacheValueError`. Return `null` instead, or pass
    *   `{ allowUndefined: true }`. `getOrSet` itself isn't deprecated.
    */
-  getOrSet<V extends Input, Ttl extends string = never>(
+  getOrSet<V extends Input, Ttl extends string | TemporalDuration = never>(
     key: string,
     load: ((context: LoadContext<Input>) => V | Promise<V>) & IfUndefined<V, unknown, NoLoader>,
     options?: Ttl | (GetOrSetOptions & { schema?: undefined; allowUndefined?: false | undefined }),
@@ -189,7 +191,7 @@ export interface Cache<T = any, Input = T> extends AsyncDisposable, AsyncIterabl
   // `Ttl` is a type parameter because TypeScript ignores those when it compares overloads. With `string`, overrides and
   // mocks that declare their own type for `options` would stop compiling. The deprecated overload defaults it to `never`,
   // which does the same for mocks of `typeof cache.getOrSet<User>`.
-  getOrSet<V extends Input, Ttl extends string = string>(
+  getOrSet<V extends Input, Ttl extends string | TemporalDuration = string>(
     key: string,
     load: (context: LoadContext<Input>) => V | Promise<V>,
     options?: Ttl | GetOrSetOptions,
@@ -258,7 +260,7 @@ export interface Cache<T = any, Input = T> extends AsyncDisposable, AsyncIterabl
     options: GetOrSetOptions & { schema: StandardSchema<any, O> },
   ): Promise<Map<string, O>>
   // With only one type parameter, this overload would reject `typeof cache.getOrSetMany<User>`.
-  getOrSetMany<Key extends string, Ttl extends string>(
+  getOrSetMany<Key extends string, Ttl extends string | TemporalDuration>(
     keys: Iterable<Key>,
     loadMissing: LoadMany<Input>,
     options?: Ttl | GetOrSetOptions,

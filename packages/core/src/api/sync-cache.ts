@@ -3,6 +3,7 @@
  *
  * When an overload has no doc comment, editors show the first overload's, so that comment must describe both.
  */
+
 import type { CacheEvents, CacheStats } from './events.js'
 import type {
   Entries,
@@ -18,6 +19,7 @@ import type {
   TransactionOptions,
 } from './options.js'
 import type { StandardSchema } from './schema.js'
+import type { TemporalDuration } from './temporal.js'
 import type { CacheEntry, Duration } from './values.js'
 
 /** The argument that `cache.sync.getOrSet` passes to your loader. */
@@ -127,7 +129,7 @@ export interface SyncCache<T = any, Input = T> extends Disposable, Iterable<[key
    * @deprecated Your loader can return `undefined`, which causes a `CacheValueError`. Return `null` instead, or pass
    *   `{ allowUndefined: true }`. `getOrSet` itself isn't deprecated.
    */
-  getOrSet<V extends Input, Ttl extends string = never>(
+  getOrSet<V extends Input, Ttl extends string | TemporalDuration = never>(
     key: string,
     load: ((context: SyncLoadContext<Input>) => V) & IfUndefined<V, unknown, NoLoader>,
     options?: Ttl | (SyncGetOrSetOptions & { schema?: undefined; allowUndefined?: false | undefined }),
@@ -152,7 +154,7 @@ export interface SyncCache<T = any, Input = T> extends Disposable, Iterable<[key
     load: (context: SyncLoadContext<any>) => unknown,
     options: SyncGetOrSetOptions & { schema: StandardSchema<any, O> },
   ): O | undefined
-  getOrSet<V extends Input, Ttl extends string = string>(
+  getOrSet<V extends Input, Ttl extends string | TemporalDuration = string>(
     key: string,
     load: (context: SyncLoadContext<Input>) => V,
     options?: Ttl | SyncGetOrSetOptions,

@@ -2,7 +2,7 @@
 import type { Cache } from '../../api/cache.js'
 import type { SetOptions } from '../../api/options.js'
 import type { Duration } from '../../api/values.js'
-import { parseDuration } from '../../input/duration.js'
+import { isTemporalDuration, parseDuration, parseDurationOrZero } from '../../input/duration.js'
 import { valid } from '../../input/invalid.js'
 import { lifetime, listOf, namespaceFor } from './namespace.js'
 import { convertsBytes, fromJsonBuffer, toJsonBuffer } from './raw-items.js'
@@ -79,6 +79,7 @@ function namespaceOf(base: string | undefined = ''): string {
 }
 
 function checkTtl(ttl: Duration): Duration {
+  if (isTemporalDuration(ttl)) return ttl
   const isValid = typeof ttl === 'string' ? /^\s*\d/.test(ttl) : typeof ttl === 'number' && ttl >= 0
   return valid(isValid, 'ttl', "seconds, a string such as '5m', or 0 for forever", ttl)
 }
@@ -88,6 +89,7 @@ function checkTtl(ttl: Duration): Duration {
  * expiration.
  */
 function millisecondsOf(ttl: Duration): number {
+  if (isTemporalDuration(ttl)) return parseDurationOrZero(ttl, 'ttl') || Number.POSITIVE_INFINITY
   if (typeof ttl === 'string' && Number.isNaN(Number(ttl))) return parseDuration(ttl, 'ttl')
   return Number(ttl) * 1000 || Number.POSITIVE_INFINITY
 }

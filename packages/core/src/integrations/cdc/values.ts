@@ -1,7 +1,9 @@
 /** Normalizes the values passed to `follower.rows` for use in tags. Shared by PostgreSQL and MySQL. */
+import type { TemporalDate } from '../../api/temporal.js'
+import { typeTagOf } from '../../input/realms.js'
 
 /** A column value to match in `follower.rows`. `null` matches the rows where the column is `NULL`. */
-export type ColumnValue = string | number | bigint | boolean | Uint8Array | null
+export type ColumnValue = string | number | bigint | boolean | Uint8Array | TemporalDate | null
 
 export function textOf(value: unknown): string | undefined {
   // Drivers send a lone surrogate as the replacement character, so that's what the database stores.
@@ -33,6 +35,14 @@ export function hexOf(value: unknown): string | undefined {
   return Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('')
 }
 
-export function matching(value: unknown, pattern: RegExp): string | undefined {
+export const EXPECTED_DATE = "a Temporal.PlainDate or a string such as '2030-12-31'"
+
+/** Returns a day's ISO date. A `Date` is rejected, because its day depends on the driver and the time zone. */
+export function dateOf(value: unknown): string | undefined {
+  const isTemporal = typeTagOf(value) === 'Temporal.PlainDate'
+  return matching(isTemporal ? (value as TemporalDate).toString({ calendarName: 'never' }) : value, /^\d{4}-\d\d-\d\d$/)
+}
+
+function matching(value: unknown, pattern: RegExp): string | undefined {
   return typeof value === 'string' && pattern.test(value) ? value : undefined
 }

@@ -7,7 +7,7 @@
  */
 import { CacheKeyError } from '@mtaio/exceptions'
 import { invalid } from '../../input/invalid.js'
-import { decimalOf, hexOf, matching, textOf, uuidOf } from '../cdc/values.js'
+import { dateOf, decimalOf, EXPECTED_DATE, hexOf, textOf, uuidOf } from '../cdc/values.js'
 
 /** The families of column types, as `mtaio.spellings` names them. */
 export type ColumnTypeFamily = 'integer' | 'numeric' | 'text' | 'bpchar' | 'citext' | 'uuid' | 'bool' | 'date' | 'bytea'
@@ -30,8 +30,7 @@ const NORMALIZERS: Readonly<Record<ColumnTypeFamily, Normalizer>> = {
   citext: { expected: 'a string', spell: caselessOf },
   uuid: { expected: 'a UUID', spell: uuidOf },
   bool: { expected: 'true or false', spell: booleanOf },
-  // Reject `Date` objects, because their calendar day depends on the driver and the time zone.
-  date: { expected: "a string such as '2030-12-31'", spell: (value) => matching(value, /^\d{4}-\d\d-\d\d$/) },
+  date: { expected: EXPECTED_DATE, spell: dateOf },
   bytea: { expected: 'a Uint8Array', spell: hexOf },
 }
 

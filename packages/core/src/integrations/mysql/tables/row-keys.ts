@@ -9,7 +9,7 @@
  */
 import { CacheKeyError } from '@mtaio/exceptions'
 import { invalid } from '../../../input/invalid.js'
-import { decimalOf, hexOf, matching, textOf, uuidOf } from '../../cdc/values.js'
+import { dateOf, decimalOf, EXPECTED_DATE, hexOf, textOf, uuidOf } from '../../cdc/values.js'
 import { Bytes } from '../binlog/bytes.js'
 import type { Cell } from '../binlog/rows.js'
 
@@ -147,13 +147,8 @@ function enumNormalizer(type: string): Normalizer {
 }
 
 const DATE_NORMALIZER: Normalizer = {
-  // Reject `Date` objects, because their calendar day depends on the driver and the time zone.
-  expected: "a string such as '2030-12-31'",
-  ofValue: (value) =>
-    matching(value, /^\d{4}-\d\d-\d\d$/)
-      ?.split('-')
-      .map(Number)
-      .join('-'),
+  expected: EXPECTED_DATE,
+  ofValue: (value) => dateOf(value)?.split('-').map(Number).join('-'),
   ofBytes(bytes) {
     // The day has the lowest five bits, the month the next four, and the year the rest.
     const packed = new Bytes(bytes).integer(bytes.length)
