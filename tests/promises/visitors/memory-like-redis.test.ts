@@ -125,9 +125,9 @@ describe.each(requireRedis() ? ['memory', 'Redis'] : ['memory'])('in %s', (backe
     const user = new User()
     expect(await users.getOrSet('k', () => user, { force: true })).toBe(user)
     const calls = [users.getOrSet('k', () => slowly(user)), users.getOrSet('k', () => slowly(new User()))]
-    expect((await Promise.all(calls)).map((each) => each === user)).toEqual([true, true])
+    expect((await Promise.all(calls)).map((each) => each === user)).toEqual([true, false])
     expect([await users.has('k'), errors[0]]).toEqual([false, ['CacheSerializationError']])
-    expect(users.getStats()).toMatchObject({ loads: 2, loadFailures: 0, sets: 1 })
+    expect(users.getStats()).toMatchObject({ loads: 3, loadFailures: 0, sets: 1 })
   })
 
   it("a result that can't be stored causes no error if it isn't meant to be", async () => {

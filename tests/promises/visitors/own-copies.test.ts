@@ -31,7 +31,16 @@ const CODECS: Record<string, Settings> = {
     },
   },
 }
-type Backend = 'Redis' | 'Redis during an outage' | 'SQLite' | 'memory' | 'a disabled cache'
+const BACKENDS = [
+  'Redis',
+  'Redis during an outage',
+  'a near cache',
+  'a near cache during an outage',
+  'SQLite',
+  'memory',
+  'a disabled cache',
+] as const
+type Backend = (typeof BACKENDS)[number]
 type Call = (cache: Cache<any>, key: string, options: GetOrSetOptions, load: Load<any>) => Promise<unknown>
 
 class History {
@@ -48,7 +57,7 @@ class History {
   ) {
     this.#random = new SeededRandom(seed)
     this.#codec = this.#pick('default', ...Object.keys(CODECS))
-    this.#shape = this.#pick('object', 'object', 'object', 'buffer', 'floats', 'array')
+    this.#shape = this.#pick('object', 'object', 'object', 'buffer', 'floats', 'array', 'uncopyable')
     this.#extras = this.#someOf({
       staleWhileRevalidate: 60,
       refreshAhead: 59.999,
@@ -70,6 +79,7 @@ class History {
       operationTimeout: 0.6,
       waitForWrite: this.#random.chance(0.7),
       enabled: backend !== 'a disabled cache',
+      nearCache: backend.startsWith('a near cache') && { serveStaleOnOutage: '1m' },
       loadMany: this.#loadMany,
       ...(this.#random.chance(0.3) && { encryption: Buffer.alloc(32, 1) }),
     }
@@ -85,7 +95,7 @@ class History {
       const everyCall = this.#calls(caches[0])
       const calls = [...this.#someOf(everyCall), ...Array(5).fill(['getOrSet', everyCall.getOrSet])]
       for (let round = 0; round < 4; round++) {
-        if (backend === 'Redis during an outage' && round === 2) {
+        if (backend.endsWith('during an outage') && round === 2) {
           void this.#pause().then(() => testbed.network.cut('first', testbed.nodes[0]!.id, 'both'))
         }
         await Promise.all(
@@ -194,6 +204,7 @@ class History {
 
   #value(author = { name: 'author' }): unknown {
     if (this.#codec === 'json') return { author, list: [{}] }
+    if (this.#shape === 'uncopyable') return { author, save() {} }
     if (this.#shape === 'buffer') return Buffer.alloc(16)
     if (this.#shape === 'floats') return new Float32Array(4)
     if (this.#shape === 'array') return [author, new Uint8Array(4)]
@@ -232,7 +243,7 @@ class History {
   }
 }
 
-it.each<Backend>(['Redis', 'Redis during an outage', 'SQLite', 'memory', 'a disabled cache'])(
+it.each(BACKENDS)(
   "callers that change everything they pass or receive never see each other's changes on %s",
   async (backend) => {
     const leaks: string[] = []

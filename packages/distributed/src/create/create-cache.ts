@@ -34,7 +34,7 @@ export function createCache<T = any>(url?: CacheUrl, options: CreateCacheOptions
   checkKnownOptions(options, ALL_OPTIONS, 'createCache')
   // Validate these options even if the backend ignores them, so that mistakes show up in development and not in
   // production.
-  const { codec } = checkSharedOptions(options)
+  const checked = checkSharedOptions(options)
   if (options.maxBytes !== undefined) parseBytes(options.maxBytes, 'maxBytes')
   checkLimit(options.maxSize, 'maxSize')
 
@@ -48,7 +48,7 @@ export function createCache<T = any>(url?: CacheUrl, options: CreateCacheOptions
   const address = given.trim()
   switch (kindOf(address)) {
     case 'memory':
-      return memoryCache(options, codec)
+      return memoryCache(options, checked)
     case 'file':
       return new SqliteCache<T>({ ...pick(options, FILE_OPTIONS), path: address })
     case 'redis':

@@ -14,10 +14,10 @@ export type Answer<T> = ({ readonly value: T } | { readonly error: unknown }) & 
 export type Failure<T> = Answer<T> & { readonly error: unknown }
 
 /** Marks an answer that callers must not share: a value in a cache whose hits are copies, or a reply to one visitor. */
-interface Exclusive<T> {
+export interface Exclusive<T> {
   /** The only `LoadRequest` that may receive the original. */
   readonly owner: object | undefined
-  /** Copies a value for another caller. A reply or stream can't be copied, so those callers load alone. */
+  /** Copies a value for another caller. Without it, as for a reply or stream, those callers load alone. */
   readonly copy?: (() => MaybePromise<T>) | undefined
 }
 

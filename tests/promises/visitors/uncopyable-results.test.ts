@@ -1,0 +1,124 @@
+/** If a shared load's result can't be copied, each caller runs its own load, so that none sees another's changes. */
+import { setTimeout as sleep } from 'node:timers/promises'
+import { type Cache, TTLCache } from '@mtaio/core'
+import { memoize } from '@mtaio/decorators'
+import type { CreateCacheOptions } from '@mtaio/distributed'
+import { describe, expect, it, vi } from 'vitest'
+import { BACKENDS, startBackend } from '#kit/clients/every-backend.js'
+import { onOneServer } from '#kit/simulated/one-server.js'
+
+const VISITORS = 20
+
+/** An ORM's entity, which the cache doesn't know. */
+class Post {
+  seenBy: number[] = []
+}
+
+/** Its first call lasts until every visitor's cache read has ended, so that they all share that load. */
+function loaderOf<R>(cache: Cache, create: () => R) {
+  return vi.fn(async () => {
+    await cache.has('unrelated')
+    await sleep(10)
+    return create()
+  })
+}
+
+/** Returns how many visitors each one sees in its result, after all of them have signed theirs. */
+async function visit(get: (visitor: number) => Promise<any>): Promise<Set<number>> {
+  const results = await Promise.all(Array.from({ length: VISITORS }, (_, visitor) => get(visitor)))
+  for (const [visitor, result] of results.entries()) result.seenBy.push(visitor)
+  return new Set(results.map(({ seenBy }) => seenBy.length))
+}
+
+const ONLY_ITSELF = new Set([1])
+const EVERYONE = new Set([VISITORS])
+
+describe.each(BACKENDS.filter((backend) => backend !== 'two Redis servers'))('on %s', (backend) => {
+  async function open(options?: CreateCacheOptions): Promise<Cache> {
+    const cache = (await startBackend(backend, options))()
+    cache.on('error', () => {})
+    await cache.start()
+    return cache
+  }
+
+  it.each([{}, { nearCache: true }, { loading: { singleFlight: 'cluster', timeout: '1m' } } as const])(
+    'each caller of getOrSet loads once with %j',
+    async (options) => {
+      const cache = await open(options)
+      for (const create of [() => new Post(), () => Object.assign(() => {}, { seenBy: [] })]) {
+        const load = loaderOf<object>(cache, create)
+        expect(await visit(() => cache.getOrSet('post', load))).toEqual(ONLY_ITSELF)
+        expect(load).toHaveBeenCalledTimes(VISITORS)
+      }
+    },
+  )
+
+  it.each([{}, { unless: () => true }])('each caller of a memoized function runs it once: %#', async (options) => {
+    const cache = await open()
+    const findPost = loaderOf(cache, () => new Post())
+    const find = memoize(cache, (_id: number) => findPost(), { namespace: 'find', ...options })
+    expect(await visit(() => find(7))).toEqual(ONLY_ITSELF)
+    expect(findPost).toHaveBeenCalledTimes(VISITORS)
+  })
+
+  it('each caller of getOrSetMany loads its keys in one batch', async () => {
+    const cache = await open()
+    const loadMany = loaderOf(cache, () => ({ a: new Post(), b: new Post(), c: new Post() }))
+    const getB = async () => (await cache.getOrSetMany(['a', 'b', 'c'], loadMany)).get('b')
+    expect(await visit(getB)).toEqual(ONLY_ITSELF)
+    expect(loadMany).toHaveBeenCalledTimes(VISITORS)
+  })
+
+  it("callers whose keys were batched together don't share the parts that their results have in common", async () => {
+    const loadMany = async (keys: readonly string[]) => {
+      const seenBy: number[] = []
+      return keys.map((key) => [key, Object.assign(new Post(), { seenBy })] as const)
+    }
+    const cache = await open({ loadMany })
+    expect(await visit((visitor) => cache.getOrSet(`${visitor}`))).toEqual(ONLY_ITSELF)
+  })
+
+  it('callers share one load and its result with copyOnRead: false', async () => {
+    const cache = await open({ copyOnRead: false })
+    const load = loaderOf(cache, () => new Post())
+    expect(await visit(() => cache.getOrSet('post', load))).toEqual(EVERYONE)
+    expect(load).toHaveBeenCalledOnce()
+  })
+
+  it('callers share one load of a registered class', async () => {
+    const cache = await open({ classes: { Post } })
+    const load = loaderOf(cache, () => new Post())
+    expect(await visit(() => cache.getOrSet('post', load))).toEqual(ONLY_ITSELF)
+    expect(load).toHaveBeenCalledOnce()
+  })
+
+  it("callers load instead of taking a stale value, because the shared load didn't fail", async () => {
+    const cache = (await open()).namespace('posts', { originals: true })
+    const options = { staleIfError: '1h' }
+    await cache.getOrSet('post', () => ({ seenBy: ['stale'] }), options)
+    await cache.expire('post')
+    const load = loaderOf(cache, () => new Post())
+    expect(await visit(() => cache.getOrSet('post', load, options))).toEqual(ONLY_ITSELF)
+  })
+})
+
+it('callers share one load and its result in a TTLCache', async () => {
+  const cache = new TTLCache()
+  const load = loaderOf(cache, () => new Post())
+  expect(await visit(() => cache.getOrSet('post', load))).toEqual(EVERYONE)
+  expect(load).toHaveBeenCalledOnce()
+})
+
+it('under steady traffic, each call loads once, and waits for at most two loads', () =>
+  onOneServer({}, async ({ cache, sleep, testbed }) => {
+    const load = vi.fn(() => sleep(200).then(() => new Post()))
+    const call = async (_: unknown, index: number) => {
+      await sleep(7 * index)
+      const startedAt = testbed.time.now
+      return { post: await cache.getOrSet('post', load), waited: testbed.time.now - startedAt }
+    }
+    const calls = await Promise.all(Array.from({ length: 300 }, call))
+    expect(new Set(calls.map(({ post }) => post)).size).toBe(300)
+    expect(load).toHaveBeenCalledTimes(300)
+    expect(Math.max(...calls.map(({ waited }) => waited))).toBeLessThan(450)
+  }))
