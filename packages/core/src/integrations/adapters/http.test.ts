@@ -473,6 +473,38 @@ describe('WebCacheStorage', () => {
     },
   )
 
+  describe('for a request with `Authorization`', () => {
+    const from = (user: string) => new Request(url, { headers: { authorization: `Bearer ${user}` } })
+
+    it.each([
+      {},
+      { 'cache-control': 'max-age=60' },
+      { 'cache-control': 'max-age=60, must-revalidate, x-public, public-ish' },
+      { 'cache-control': 'max-age=60', vary: 'Accept, X-Authorization' },
+    ] as Record<string, string>[])(
+      "doesn't store a response with %j, and removes the one it replaces",
+      async (headers) => {
+        const { web } = await open()
+        await web.put(url, new Response('earlier'))
+        await web.put(from('ada'), new Response('for Ada', { headers }))
+        expect([await web.match(from('bob')), await web.keys()]).toEqual([undefined, []])
+      },
+    )
+
+    it.each(['max-age=60, Public', 's-maxage=60'])('shares a response with `%s`', async (control) => {
+      const { web } = await open()
+      await web.put(from('ada'), new Response('news', { headers: { 'cache-control': control } }))
+      expect(await (await web.match(from('bob')))?.text()).toBe('news')
+    })
+
+    it('returns a response with `Vary: Authorization` only to its user', async () => {
+      const { web } = await open()
+      await web.put(from('ada'), new Response('for Ada', { headers: { vary: 'Accept, Authorization' } }))
+      expect([await web.match(from('bob')), await web.match(url)]).toEqual([undefined, undefined])
+      expect(await (await web.match(from('ada')))?.text()).toBe('for Ada')
+    })
+  })
+
   it('stores a public response without its cookies', async () => {
     const { cache, web } = await open()
     await web.put(url, new Response('news', { headers: { 'cache-control': 'public', 'set-cookie': 'server=7' } }))

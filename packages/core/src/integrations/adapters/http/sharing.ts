@@ -48,12 +48,26 @@ export function isMarkedAsShared(directives: SharingDirectives = {}): boolean {
   return directives.private !== true && (directives.public === true || directives['s-maxage'] !== undefined)
 }
 
+const PUBLIC = /(^|,)\s*public\s*(,|$)/i
+const SHARED_MAX_AGE = /(^|,)\s*s-maxage\s*=/i
+
+/**
+ * Returns whether a response could reach another user, although its request was authorized and the origin hasn't allowed
+ * that (RFC 9111, section 3.5).
+ *
+ * @param variesBy - The lowercase names in the response's `Vary` header.
+ */
+export function wouldLeakAuthorized(request: Headers, response: Headers, variesBy: readonly string[]): boolean {
+  if (!request.has('authorization') || variesBy.includes('authorization')) return false
+  const control = response.get('cache-control') ?? ''
+  return !PUBLIC.test(control) && !SHARED_MAX_AGE.test(control)
+}
+
 /** Returns the headers that all visitors may receive, or `undefined` if the response is meant for only one. */
 export function shareableHeadersOf(headers: [name: string, value: string][]): [string, string][] | undefined {
   const control = headers.find(([name]) => name === 'cache-control')?.[1] ?? ''
   if (/(^|,)\s*(private|no-store)\s*(=|,|$)/i.test(control)) return undefined
   const withoutCookies = headers.filter(([name]) => name !== 'set-cookie')
   // A load balancer can add its cookie to any response, so `public` overrules a cookie.
-  const isPublic = /(^|,)\s*public\s*(,|$)/i.test(control)
-  return isPublic || withoutCookies.length === headers.length ? withoutCookies : undefined
+  return PUBLIC.test(control) || withoutCookies.length === headers.length ? withoutCookies : undefined
 }
