@@ -1,4 +1,5 @@
 /** The errors for arguments that can't be part of a key. */
+import { quoted } from '@mtaio/core/engine'
 import { CacheKeyError } from '@mtaio/exceptions'
 import { isSignal } from './call.js'
 import { isPlainObject } from './plain-objects.js'
@@ -32,6 +33,14 @@ export function bypassesCache(error: unknown): error is CacheKeyError {
 
 export function refused(what: string, cause?: unknown, Type: typeof CacheKeyError = CacheKeyError): CacheKeyError {
   return new Type(`${what} cannot be part of a key: ${WAY_OUT}`, { cause })
+}
+
+export function refusedContext(className: string, getter: string): CacheKeyError {
+  return new CacheKeyError(
+    `an instance of ${className} cannot be part of a key, because its getter ${quoted(getter)} reads a value that ` +
+      `isn't in its properties: use the values that the result depends on, such as \`context.${getter}\`, in the ` +
+      'arguments, `key`, or `keyThis`',
+  )
 }
 
 export function holdsSignal(value: unknown): boolean {
