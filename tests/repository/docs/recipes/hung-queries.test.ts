@@ -26,7 +26,7 @@ it.each([
   const find = vi.fn(async () => 'row')
   const db = { find, findPost: find, findPrice: find, findUser: find, users: { find } }
   // The Next.js example prints a constant in place of a query.
-  const code = blockWith(page, `const ${name} =`).replace("({ id, name: 'Tea' })", 'db.find(id)')
+  const code = blockWith(page, `const ${name} =`).replace("{ id, name: 'Tea' }", 'db.find(id)')
   const { [name]: read } = await runRecipe(code.replace(/^export /gm, ''), { db, globalThis: {} })
   find.mockImplementationOnce(hang)
   expect(await outcomeAfter(10_000, read('1'))).toBe('TIMEOUT')
