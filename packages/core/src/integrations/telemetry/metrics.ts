@@ -12,6 +12,14 @@ export interface MeasuredCache {
   on<E extends 'load' | 'loadError'>(event: E, listener: (...args: CacheEvents<any>[E]) => unknown): () => void
 }
 
+/** A memoized function, or the result of `cachedMethod`. It has some of a cache's statistics, and no events. */
+export interface MeasuredFunction {
+  /** Returns the current statistics, from which the metrics are read. */
+  getStats(): Pick<CacheStats, 'hits' | 'misses' | 'loads' | 'loadFailures'>
+}
+
+export type Measured = MeasuredCache | MeasuredFunction
+
 export interface MetricDefinition {
   readonly name: string
   readonly kind: 'counter' | 'gauge'
@@ -20,12 +28,12 @@ export interface MetricDefinition {
   readonly attribute?: string
   /** How `prom-client` combines the values of a Node.js cluster's workers. @defaultValue 'sum' */
   readonly aggregator?: 'average'
-  /** Returns one reading, or one for each value of the attribute. */
-  read(stats: Stats): number | Readonly<Record<string, number>>
+  /** Returns one reading, or one for each value of the attribute. Unknown ones are `undefined` or `NaN`. */
+  read(stats: Stats): number | undefined | Readonly<Record<string, number | undefined>>
 }
 
-/** Cache statistics, including the fields that only shared caches report. */
-interface Stats extends CacheStats {
+/** Every statistic that a cache or function may report. */
+interface Stats extends Partial<CacheStats> {
   readonly degraded?: number
   readonly nodes?: readonly { node: string; up: boolean; errors: number; hints: number }[]
 }
@@ -52,7 +60,8 @@ export const METRICS: readonly MetricDefinition[] = [
     kind: 'counter',
     description: 'Stale entries that verifyHits has found.',
     // Report 0 before the first check, because Prometheus sees no increase in a series that starts at 1.
-    read: ({ mismatches = 0 }) => mismatches,
+    // Only caches count mismatches, and a function's statistics have no `sets`.
+    read: ({ mismatches = 0, sets }) => (sets === undefined ? undefined : mismatches),
   },
   {
     // Unlike the histogram of load durations, this starts at 0 in OpenTelemetry, so the first failures show as an
@@ -92,7 +101,7 @@ export const METRICS: readonly MetricDefinition[] = [
     name: 'cache.degraded',
     kind: 'counter',
     description: 'Calls that went on without the cache, because it did not answer.',
-    read: ({ degraded = Number.NaN }) => degraded,
+    read: ({ degraded }) => degraded,
   },
   {
     name: 'cache.node.up',
@@ -130,19 +139,19 @@ export const LOAD_DURATION = {
 type Reading = [value: number, attributes: Readonly<Record<string, string>>]
 
 /**
- * Reads a metric's current values from each cache. Skips closed caches and unknown values, such as the entry count on
- * Redis.
+ * Reads a metric's current values from each cache or function. Skips closed caches and unknown values, such as the
+ * entry count on Redis.
  */
 export function readingsOf(
-  caches: Iterable<[name: string, cache: MeasuredCache]>,
+  caches: Iterable<[name: string, cache: Measured]>,
   { read, attribute = '' }: MetricDefinition,
 ): Reading[] {
   return Array.from(caches).flatMap(([name, cache]): Reading[] => {
     try {
       const found = read(cache.getStats())
-      const values = typeof found === 'number' ? { '': found } : found
+      const values = typeof found === 'object' ? found : { '': found }
       const known = Object.entries(values).filter(([, value]) => Number.isFinite(value))
-      return known.map(([of, value]) => [value, { 'cache.name': name, ...(attribute && { [attribute]: of }) }])
+      return known.map(([of, value]) => [value!, { 'cache.name': name, ...(attribute && { [attribute]: of }) }])
     } catch {
       return []
     }
@@ -153,25 +162,35 @@ export function readingsOf(
  * Validates the arguments of a telemetry function. Passing a cache directly instead of `{ name: cache }` would
  * otherwise silently measure nothing.
  *
- * @throws `CacheConfigError` if `caches` isn't an object of caches, or if an option is unknown.
+ * @throws `CacheConfigError` if `caches` isn't an object of caches and memoized functions, or if an option is unknown.
  */
 export function checkCaches<Given, Known extends string>(
-  caches: Readonly<Record<string, MeasuredCache>>,
+  caches: Readonly<Record<string, Measured>>,
   options: Listed<Given, Known>,
   known: readonly Known[],
 ): void {
   checkKnownOptions<Given, Known>(options, known, 'the call')
-  const isCache = (value: unknown) => isRecord(value) && 'getStats' in value
-  if (isRecord(caches) && !isCache(caches) && Object.values(caches).every(isCache)) return
-  throw invalid('caches', 'an object of caches, such as { users }', caches)
+  if (isRecord(caches) && !hasStats(caches) && Object.values(caches).every(hasStats)) return
+  const expected = "an object of caches, such as { users }, memoized functions, or cachedMethod(instance, 'name')"
+  throw invalid('caches', expected, caches)
+}
+
+function hasStats(value: unknown): boolean {
+  return (isRecord(value) || typeof value === 'function') && 'getStats' in value
+}
+
+/** Tells a cache from a memoized function. */
+export function hasEvents(measured: Measured): measured is MeasuredCache {
+  return 'on' in measured
 }
 
 /** Calls `record` whenever a load finishes in one of these caches. Returns functions that remove the listeners. */
 export function onLoads(
-  caches: Readonly<Record<string, MeasuredCache>>,
+  caches: Readonly<Record<string, Measured>>,
   record: (seconds: number, attributes: { 'cache.name': string; 'cache.load.outcome': string }) => void,
 ): (() => void)[] {
   return Object.entries(caches).flatMap(([name, cache]) => {
+    if (!hasEvents(cache)) return []
     const recordAs = (outcome: string) => (_key: string, _found: unknown, seconds: number) =>
       record(seconds, { 'cache.name': name, 'cache.load.outcome': outcome })
     return [cache.on('load', recordAs('success')), cache.on('loadError', recordAs('failure'))]

@@ -4,10 +4,19 @@ import type { Cache } from '../../api/cache.js'
 import { valid } from '../../input/invalid.js'
 import { warn } from '../../input/warn.js'
 import { observeReadings } from './instruments.js'
-import { checkCaches, LOAD_DURATION, METRICS, type MeasuredCache, onLoads, readingsOf } from './metrics.js'
+import {
+  checkCaches,
+  hasEvents,
+  LOAD_DURATION,
+  METRICS,
+  type MeasuredCache,
+  type MeasuredFunction,
+  onLoads,
+  readingsOf,
+} from './metrics.js'
 import { inSpan, noteHit, SCOPE, wrapMethod } from './spans.js'
 
-export type { MeasuredCache } from './metrics.js'
+export type { MeasuredCache, MeasuredFunction } from './metrics.js'
 
 /** Options for {@link meterCaches}. */
 export interface MeterCachesOptions {
@@ -19,14 +28,15 @@ export interface MeterCachesOptions {
  * Reports cache statistics and load durations as OpenTelemetry metrics. Statistics are read whenever metrics are
  * collected.
  *
- * @param caches - The caches to monitor. Each property name becomes the `cache.name` attribute.
+ * @param caches - The caches and memoized functions to monitor. Each property name becomes the `cache.name` attribute.
+ *   A function reports only `cache.requests` and `cache.loads`. For a method, pass `cachedMethod(instance, 'name')`.
  * @returns A function that stops reporting.
- * @throws `CacheConfigError` if `caches` isn't an object of caches, or if an option is unknown.
+ * @throws `CacheConfigError` if `caches` isn't an object of caches and functions, or if an option is unknown.
  * @example
  * const stop = meterCaches({ users: cache })
  */
 export function meterCaches(
-  caches: Readonly<Record<string, MeasuredCache>>,
+  caches: Readonly<Record<string, MeasuredCache | MeasuredFunction>>,
   options: MeterCachesOptions = {},
 ): () => void {
   checkCaches(caches, options, ['meterProvider'])
@@ -77,6 +87,14 @@ export interface TraceCachesOptions {
  */
 export function traceCaches(caches: Readonly<Record<string, Cache>>, options: TraceCachesOptions = {}): () => void {
   checkCaches(caches, options, ['tracerProvider', 'calls', 'showKey'])
+  for (const [name, cache] of Object.entries(caches)) {
+    valid(
+      hasEvents(cache),
+      `caches.${name}`,
+      'a cache: to trace a memoized function, pass the cache that it uses',
+      cache,
+    )
+  }
   const { tracerProvider = trace.getTracerProvider(), calls = TRACED, showKey } = options
   const areKnown = Array.from(calls).every((call) => TRACED.includes(call))
   valid(areKnown, 'calls', `an array of ${TRACED.join(', ')}`, calls)

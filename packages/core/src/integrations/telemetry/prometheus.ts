@@ -2,9 +2,19 @@
 import { CacheConfigError } from '@mtaio/exceptions'
 import { Counter, Gauge, Histogram, type Registry, register } from 'prom-client'
 import { quoted } from '../../input/display.js'
-import { checkCaches, LOAD_DURATION, METRICS, type MeasuredCache, onLoads, readingsOf } from './metrics.js'
+import {
+  checkCaches,
+  hasEvents,
+  LOAD_DURATION,
+  METRICS,
+  type Measured,
+  type MeasuredCache,
+  type MeasuredFunction,
+  onLoads,
+  readingsOf,
+} from './metrics.js'
 
-export type { MeasuredCache } from './metrics.js'
+export type { MeasuredCache, MeasuredFunction } from './metrics.js'
 
 /** Options for {@link collectCaches}. */
 export interface CollectCachesOptions {
@@ -20,21 +30,22 @@ export interface CollectCachesOptions {
  * The load duration histogram also stores the registry's caches, so that the CommonJS and ESM copies of this package
  * share one list.
  */
-type Durations = Histogram & { readonly caches: Map<string, MeasuredCache> }
+type Durations = Histogram & { readonly caches: Map<string, Measured> }
 const DURATIONS = `${labelOf(LOAD_DURATION.name)}_seconds`
 
 /**
  * Exposes cache statistics and load durations as Prometheus metrics. Statistics are read whenever the registry is
  * scraped. You can call this again to add more caches.
  *
- * @param caches - The caches to monitor. Each property name becomes the `cache_name` label.
+ * @param caches - The caches and memoized functions to monitor. Each property name becomes the `cache_name` label. A
+ *   function reports only its requests and loads. For a method, pass `cachedMethod(instance, 'name')`.
  * @returns A function that unregisters these caches.
- * @throws `CacheConfigError` if the registry already has an open cache with the same name.
+ * @throws `CacheConfigError` if the registry already has an open cache or a function with the same name.
  * @example
  * collectCaches({ users: cache })
  */
 export function collectCaches(
-  caches: Readonly<Record<string, MeasuredCache>>,
+  caches: Readonly<Record<string, MeasuredCache | MeasuredFunction>>,
   options: CollectCachesOptions = {},
 ): () => void {
   checkCaches(caches, options, ['registry'])
@@ -50,7 +61,7 @@ export function collectCaches(
   for (const [name, cache] of Object.entries(caches)) {
     // Prometheus sees no increase in a new series, so it would miss the first failures. `zero` needs prom-client 13.2,
     // and would erase the failures of a closed cache that had this name.
-    if (!collected.has(name)) durations.zero?.({ cache_name: name, cache_load_outcome: 'failure' })
+    if (hasEvents(cache) && !collected.has(name)) durations.zero?.({ cache_name: name, cache_load_outcome: 'failure' })
     collected.set(name, cache)
     undos.push(() => {
       if (collected.get(name) !== cache) return
@@ -64,7 +75,7 @@ export function collectCaches(
 }
 
 function registerAll(registry: Registry): Durations {
-  const caches = new Map<string, MeasuredCache>()
+  const caches = new Map<string, Measured>()
   const registers = [registry]
   for (const definition of METRICS) {
     const { name, kind, description: help, attribute = [], aggregator = 'sum' } = definition

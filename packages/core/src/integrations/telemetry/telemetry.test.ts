@@ -36,6 +36,11 @@ const cluster: MeasuredCache = {
   on: () => () => undefined,
 }
 
+/** A memoized function, as far as the integrations can see it. */
+const findUser = Object.assign(async () => 'row', {
+  getStats: () => ({ hits: 3, misses: 2, hitRate: 0.6, loads: 2, loadFailures: 0 }),
+})
+
 describe('meterCaches', () => {
   /** Reads metric values by instrument and attributes, as an exporter receives them. */
   function reader() {
@@ -88,6 +93,17 @@ describe('meterCaches', () => {
     const { meterProvider, read } = reader()
     undos.push(meterCaches({ users: new TTLCache() }, { meterProvider }))
     expect(await read()).toMatchObject({ 'cache.loads users failure': 0 })
+  })
+
+  it('reports only requests and loads for a memoized function', async () => {
+    const { meterProvider, read } = reader()
+    undos.push(meterCaches({ findUser }, { meterProvider }))
+    expect(await read()).toEqual({
+      'cache.requests findUser hit': 3,
+      'cache.requests findUser miss': 2,
+      'cache.loads findUser success': 2,
+      'cache.loads findUser failure': 0,
+    })
   })
 
   it('reports no metrics for a closed cache', async () => {
@@ -150,6 +166,10 @@ describe('traceCaches', () => {
     expect(spans()).toHaveLength(1)
   })
 
+  it('rejects a memoized function, which has no calls to trace', () => {
+    expect(() => traceCaches({ findUser } as never)).toThrow(/^caches.findUser must be a cache/)
+  })
+
   it('warns once and completes operations normally when showKey throws', async () => {
     const users = new TTLCache()
     const emitWarning = vi.spyOn(process, 'emitWarning').mockReturnValue()
@@ -189,6 +209,20 @@ describe('collectCaches', () => {
     expect(await registry.metrics()).toContain('_count{cache_name="users",cache_load_outcome="failure"} 0')
     stop()
     expect(await registry.metrics()).not.toContain('users')
+  })
+
+  it('reports only requests and loads for a memoized function, until it is stopped', async () => {
+    const registry = new Registry()
+    const stop = collectCaches({ findUser, users: new TTLCache() }, { registry })
+    expect((await registry.metrics()).split('\n').filter((line) => line.includes('findUser'))).toEqual([
+      'cache_requests_total{cache_name="findUser",cache_result="hit"} 3',
+      'cache_requests_total{cache_name="findUser",cache_result="miss"} 2',
+      'cache_loads_total{cache_name="findUser",cache_load_outcome="success"} 2',
+      'cache_loads_total{cache_name="findUser",cache_load_outcome="failure"} 0',
+    ])
+    expect(() => collectCaches({ findUser }, { registry })).toThrow(/findUser/)
+    stop()
+    expect(await registry.metrics()).not.toContain('findUser')
   })
 
   it('keeps the failed loads of a closed cache when a new one takes its name', async () => {
@@ -245,7 +279,8 @@ describe('collectCaches', () => {
   it("rejects an argument that isn't an object of named caches, such as a bare cache", () => {
     const refused: any = new TTLCache()
     for (const measure of [collectCaches, meterCaches, traceCaches]) {
-      for (const each of [refused, { users: {} }, null]) expect(() => measure(each)).toThrow(/such as { users }/)
+      for (const each of [refused, findUser, { users: {} }, { find: async () => 'row' }, null])
+        expect(() => measure(each)).toThrow(/such as { users }/)
     }
   })
 
