@@ -9,6 +9,9 @@ export interface HostAndPort {
   readonly port: number
 }
 
+/** Translates the `host:port` that a server announces to an address that this process can reach. */
+export type AddressMap = Readonly<Record<string, HostAndPort>> | ((address: string) => HostAndPort | null | undefined)
+
 /** The parts of a node URL. */
 export interface NodeUrl {
   /** The one host of a plain URL, or all Sentinels of a Sentinel URL. */
@@ -27,7 +30,7 @@ export interface NodeUrl {
 export const DEFAULT_PORT = 6379
 export const NOT_OVER_HTTP =
   'the cache does not speak HTTP, so write redis:// or rediss://; Upstash shows such a URL next to its REST URL: rediss://default:password@host:6379'
-const DEFAULT_SENTINEL_PORT = 26379
+export const DEFAULT_SENTINEL_PORT = 26379
 const SCHEME = /^(?:redis|valkey)(?<tls>s)?(?<sentinel>[+-]sentinel)?$/i
 const URL_PARTS = /^(?<scheme>[^:/?#@]*):\/\/(?<credentials>[^/?#]*@)?(?<hosts>[^/?#@]*)(?<rest>[/?#][^@]*)?$/
 const OPTIONS = ['db', 'family']

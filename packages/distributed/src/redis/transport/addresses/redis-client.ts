@@ -2,6 +2,7 @@
  * Types and helpers for user-supplied node-redis, ioredis, and iovalkey clients (standalone, Cluster, or Sentinel).
  * Clients are recognized by their methods, so we don't need to import those libraries.
  */
+import type { HostAndPort } from './node-url.js'
 
 /** An ioredis or iovalkey client, including Cluster and Sentinel clients. */
 export interface CallingClient {
@@ -9,7 +10,7 @@ export interface CallingClient {
   callBuffer(...args: never[]): Promise<unknown>
 }
 
-/** A node-redis client, Cluster client, Sentinel client, or pool. */
+/** A node-redis client, Cluster client, or pool. */
 export interface SendingClient {
   /** Sends a raw command and resolves to the server's reply. */
   sendCommand(...args: never[]): Promise<unknown>
@@ -28,6 +29,9 @@ export interface ClientTraits {
   readonly nodeClient?: unknown
   /** Only present on node-redis Sentinel clients. */
   readonly acquire?: unknown
+  getSentinelNode?(): HostAndPort | undefined
+  /** The `keyPrefix` of a node-redis client. Pools, Cluster clients, and Sentinel clients have no `options`. */
+  readonly _keyPrefix?: string | Buffer
   createBuiltinCommand?(name: string): { buffer(this: unknown, ...words: unknown[]): Promise<unknown> }
   on?(event: string, listener: (detail?: unknown) => void): unknown
   off?(event: string, listener: (detail?: unknown) => void): unknown
@@ -40,7 +44,10 @@ export interface ClientTraits {
     readonly name?: string
     readonly keyPrefix?: string | Buffer
     readonly scaleReads?: unknown
-    readonly sentinels?: readonly unknown[] | null
+    readonly role?: string
+    readonly Connector?: unknown
+    readonly sentinels?: readonly Partial<HostAndPort>[] | null
+    readonly enableTLSForSentinelMode?: boolean
     readonly socket?: { readonly host?: string; readonly port?: number; readonly path?: string }
   }
 }
@@ -54,6 +61,11 @@ export function isRedisClient(input: unknown): input is RedisClient {
 export function isSlottedClient(client: RedisClient): boolean {
   const { isCluster, masters, nodeClient } = client as ClientTraits
   return isCluster === true || (Array.isArray(masters) && typeof nodeClient === 'function')
+}
+
+/** Whether this is an ioredis or iovalkey client that asks Sentinels for its server. */
+export function isIoredisSentinelClient(client: RedisClient): boolean {
+  return 'callBuffer' in client && Boolean((client as ClientTraits).options?.sentinels?.length)
 }
 
 /** Returns the prefix that the client's options put before each key, or `''` if there is no prefix. */

@@ -19,6 +19,6 @@ export function keyRangeOf(command: Command): [start: number, end: number] {
   return [1, ONLY_KEYS.has(command[0]) ? command.length : 2]
 }
 
-function isScript(command: Command): boolean {
+export function isScript(command: Command): boolean {
   return command[0] === 'EVALSHA' || command[0] === 'EVAL'
 }

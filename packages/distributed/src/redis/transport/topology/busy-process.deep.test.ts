@@ -5,7 +5,7 @@
 import { setImmediate as nextTurn, setTimeout as pause } from 'node:timers/promises'
 import type { Cache } from '@mtaio/core'
 import { Cluster, Redis } from 'ioredis'
-import { createClient, createCluster, createSentinel } from 'redis'
+import { createClient, createCluster } from 'redis'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { closeAfterTest, requireRedis, startRedisServer } from '#kit/servers/redis-server.js'
 import { startRedisCluster, startSentinels } from '#kit/servers/redis-topologies.js'
@@ -20,7 +20,7 @@ const CLIENTS = ['our transport', 'ioredis', 'node-redis'] as const
 
 interface Deployment {
   /** For each client, returns what a user passes in `nodes`. */
-  readonly connect: Record<(typeof CLIENTS)[number], () => unknown>
+  readonly connect: Partial<Record<(typeof CLIENTS)[number], () => unknown>>
   stop(): Promise<unknown>
 }
 
@@ -40,7 +40,6 @@ const TOPOLOGIES: Record<string, () => Promise<Deployment>> = {
     const connect = {
       'our transport': () => url,
       ioredis: () => ioredis(new Redis({ name, sentinels: [...sentinels] })),
-      'node-redis': () => nodeRedis(createSentinel({ name, sentinelRootNodes: [...sentinels] })),
     }
     return { connect, stop }
   },
@@ -161,17 +160,20 @@ const WORKLOAD: Record<string, Activity> = {
   },
 }
 
-describe.runIf(requireRedis()).each(Object.entries(TOPOLOGIES))('in a busy process on %s', (_, start) => {
+describe.runIf(requireRedis()).each(Object.entries(TOPOLOGIES))('in a busy process on %s', (topology, start) => {
   let deployment: Deployment
   beforeAll(async () => {
     deployment = await start()
   })
   afterAll(() => deployment.stop())
 
-  it.each(CLIENTS)("calls through %s take effect in order, and don't fall behind", async (client) => {
-    const node = await deployment.connect[client]()
+  // The cache refuses node-redis's Sentinel client.
+  const clients = CLIENTS.filter((client) => topology !== 'Sentinel' || client !== 'node-redis')
+
+  it.each(clients)("calls through %s take effect in order, and don't fall behind", async (client) => {
+    const node = await deployment.connect[client]!()
     await using cache = open(node, client)
-    await using other = open(deployment.connect['our transport'](), client)
+    await using other = open(deployment.connect['our transport']!(), client)
     const errors: unknown[] = []
     cache.on('error', (error) => errors.push(error))
     await storeBystanders(other as Cache<string>)

@@ -8,7 +8,7 @@
 import { CacheConfigError, type CacheError } from '@mtaio/exceptions'
 import type { HashingPolicy } from '../../format/slot.js'
 import type { NodeAddress } from '../addresses/node-address.js'
-import { isSlottedClient, keyPrefixOf } from '../addresses/redis-client.js'
+import { isIoredisSentinelClient, isSlottedClient, keyPrefixOf } from '../addresses/redis-client.js'
 import type { CommandTracker } from '../command-tracker.js'
 import type { SendOptions } from '../transport.js'
 import { RedisCluster } from './cluster/cluster.js'
@@ -17,6 +17,7 @@ import type { Finding } from './probe.js'
 import { SentinelMaster } from './sentinel.js'
 import { SingleServer } from './single-server.js'
 import type { Dispatcher, Topology, TopologyContext } from './topology.js'
+import { sentinelTopologyOf } from './user-clients/sentinel-client.js'
 import { UserCluster } from './user-clients/user-cluster.js'
 
 export interface NodeEvents {
@@ -77,6 +78,7 @@ export class NodeTopologies {
     }
     const context = this.contextOf(id, () => [id])
     if (isCluster) this.nodes.set(id, new UserCluster(client, context))
+    else if (client && isIoredisSentinelClient(client)) this.nodes.set(id, sentinelTopologyOf(client, context))
     else if (sentinel !== undefined) this.nodes.set(id, new SentinelMaster(address, sentinel, context))
     else if (address.isDirect && client === undefined) this.nodes.set(id, new SingleServer(address, context))
     else {

@@ -25,8 +25,6 @@ interface SocketAddress {
 /** The connection options of ioredis and iovalkey. */
 export interface IoredisOptions extends Login, SocketAddress {
   readonly tls?: ConnectionOptions | boolean | undefined
-  readonly sentinels?: readonly unknown[] | null | undefined
-  readonly enableTLSForSentinelMode?: boolean | undefined
 }
 
 interface IoredisClient {
@@ -46,11 +44,6 @@ interface NodeRedisClient {
   readonly options?: NodeRedisOptions
   /** Only present on node-redis pools. Calls `use` with one of the pooled clients. */
   execute?<R>(use: (client: NodeRedisClient) => R): Promise<R>
-  /**
-   * Only present on node-redis Sentinel clients. Their options are private, so we use this method to reach the
-   * underlying client for the master and read its options.
-   */
-  _execute?<R>(isReadonly: boolean, use: (client: NodeRedisClient) => R): Promise<R>
 }
 
 /**
@@ -68,21 +61,18 @@ export async function addressOfClient(client: RedisClient, node: string): Promis
   throw new CacheConfigError(text, { node, code: 'NEAR_REFUSED' })
 }
 
-/** Reads the address from the client's socket, because DNS or the Sentinels may now point to a different server. */
+/** Reads the address from the client's socket, because DNS may now point to a different server. */
 function ofIoredis({ options, stream }: IoredisClient): NodeAddress | undefined {
-  const hasSentinels = Boolean(options.sentinels?.length)
-  if (options.path && !hasSentinels) return fromIoredisOptions(options)
+  if (options.path) return fromIoredisOptions(options)
   if (stream?.remoteAddress === undefined) return undefined
-  const name = stream._host ?? (hasSentinels ? undefined : options.host)
-  const isTls = options.tls && (!hasSentinels || options.enableTLSForSentinelMode)
+  const name = stream._host ?? options.host
   const servername = name && isIP(name) === 0 ? { servername: name } : {}
-  const tls = isTls ? { ...servername, ...(options.tls as ConnectionOptions) } : undefined
+  const tls = options.tls ? { ...servername, ...(options.tls as ConnectionOptions) } : undefined
   return fromIoredisOptions({ ...options, host: stream.remoteAddress, port: stream.remotePort, tls })
 }
 
 async function ofNodeRedis(client: NodeRedisClient): Promise<NodeAddress | undefined> {
-  const optionsOf = (inner: NodeRedisClient): NodeRedisOptions | undefined => inner.options
-  const options = await ('acquire' in client ? client._execute?.(false, optionsOf) : client.execute?.(optionsOf))
+  const options = await client.execute?.((inner) => inner.options)
   // `client.options` is `undefined` if a standalone client was created without options.
   const own = options ?? ('options' in client ? (client.options ?? {}) : undefined)
   return own && fromNodeRedisOptions(own)

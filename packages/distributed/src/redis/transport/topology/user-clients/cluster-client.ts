@@ -1,8 +1,8 @@
 /** A common interface to the topology information in ioredis, iovalkey, and node-redis Cluster clients. */
 import type { NodeAddress } from '../../addresses/node-address.js'
-import type { HostAndPort } from '../../addresses/node-url.js'
+import type { AddressMap } from '../../addresses/node-url.js'
 import { type CallingClient, listenTo, type RedisClient, type SendingClient } from '../../addresses/redis-client.js'
-import { splitAddress } from '../announced-address.js'
+import { splitAddress, translateAddress } from '../announced-address.js'
 import {
   fromIoredisOptions,
   fromNodeRedisOptions,
@@ -36,8 +36,6 @@ export interface ClusterClient {
   /** Returns the settings for a connection of our own to a server, even if the client does not know that server. */
   addressOf(name: string): Promise<NodeAddress>
 }
-
-type AddressMap = Readonly<Record<string, HostAndPort>> | ((address: string) => HostAndPort | null | undefined)
 
 interface IoredisCluster {
   readonly status: string
@@ -74,7 +72,7 @@ function ofIoredis(cluster: IoredisCluster): ClusterClient {
     listen: (listener) => listenToIoredis(cluster, listener),
     masters: () => (cluster.status === 'ready' ? cluster.nodes('master').map(({ options }) => nameOf(options)) : []),
     ownerOf: (slot) => cluster.slots[slot]?.[0],
-    nameOf: (announced) => nameOf(translate(announced, cluster.options.natMap)),
+    nameOf: (announced) => nameOf(translateAddress(announced, cluster.options.natMap)),
     sendTo: (name) => {
       const node = nodeAt(name)
       return node && sendTo(node)
@@ -118,12 +116,8 @@ function ofNodeRedis(cluster: NodeRedisCluster): ClusterClient {
       const { defaults = cluster.masters.find(({ client }) => client)?.client?.options, nodeAddressMap } =
         cluster._options ?? {}
       return fromNodeRedisOptions(
-        own ?? { ...defaults, socket: { ...defaults?.socket, ...translate(name, nodeAddressMap) } },
+        own ?? { ...defaults, socket: { ...defaults?.socket, ...translateAddress(name, nodeAddressMap) } },
       )
     },
   }
-}
-
-function translate(announced: string, map: AddressMap | undefined): HostAndPort {
-  return (typeof map === 'function' ? map(announced) : map?.[announced]) ?? splitAddress(announced)
 }

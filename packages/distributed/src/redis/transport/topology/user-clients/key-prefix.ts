@@ -1,10 +1,10 @@
 /**
  * Handles the `keyPrefix` option of a user-supplied client, so that higher layers never see the prefix. ioredis adds it
  * to keys, but not to SCAN patterns or CLIENT TRACKING prefixes. The node-redis `sendCommand` method doesn't add it at
- * all.
+ * all, and a Sentinel client never sees our commands.
  */
 
-import { keyPrefixOf, type RedisClient } from '../../addresses/redis-client.js'
+import { isIoredisSentinelClient, keyPrefixOf, type RedisClient } from '../../addresses/redis-client.js'
 import { keyRangeOf } from '../../protocol/command-keys.js'
 import { type Command, type Reply, textOf } from '../../protocol/reply.js'
 import type { PushConnection, PushListener } from '../../transport.js'
@@ -24,7 +24,7 @@ export class KeyPrefix {
   /** Returns `undefined` for a client without a prefix. */
   static of(client: RedisClient): KeyPrefix | undefined {
     const text = keyPrefixOf(client)
-    return text === '' ? undefined : new KeyPrefix(text, 'callBuffer' in client)
+    return text === '' ? undefined : new KeyPrefix(text, 'callBuffer' in client && !isIoredisSentinelClient(client))
   }
 
   /** Adds the prefix to a command wherever the client won't add it itself. */

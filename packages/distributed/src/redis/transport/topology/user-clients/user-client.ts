@@ -1,9 +1,8 @@
 /**
- * The topology for a user-supplied standalone or Sentinel client. We open a separate connection to the same server for
- * push messages.
+ * The topology for a user-supplied client of one server. We open a separate connection to that server for push messages.
  */
 
-import { type ClientTraits, listenTo, type RedisClient } from '../../addresses/redis-client.js'
+import { listenTo, type RedisClient } from '../../addresses/redis-client.js'
 import { topologyChangedError } from '../../errors.js'
 import type { PendingReply } from '../../pending-reply.js'
 import { SideConnection } from '../../side-connection.js'
@@ -42,9 +41,6 @@ export class UserClient implements Topology {
       // A node-redis multi-database client switches to another server without emitting `ready`.
       listenTo(client, ['ready', 'failover', 'fallback'], () => this.connected()),
       listenTo(client, ['close', 'reconnecting', 'end'], onLost),
-      listenTo(client, ['topology-change'], (event) => {
-        if ((event as { type?: string }).type === 'MASTER_CHANGE') this.connected()
-      }),
     ]
   }
 
@@ -60,13 +56,11 @@ export class UserClient implements Topology {
     return this.prefix?.track(listener, open) ?? open(listener)
   }
 
-  /** Describes only the master, because the client doesn't expose other servers even if it uses Sentinel. */
   async describe(): Promise<NodeDescription> {
     const { node, tracker } = this.context
-    const { options, acquire } = this.client as ClientTraits
     const { id: address } = await addressOfClient(this.client, node).catch(() => ({ id: node }))
     const master = { ...describeServer(this.server, 'master', tracker), address }
-    return { kind: acquire || options?.sentinels?.length ? 'sentinel' : 'server', servers: [master] }
+    return { kind: 'server', servers: [master] }
   }
 
   /** Stops listening to the user's client, and leaves the client open. */
