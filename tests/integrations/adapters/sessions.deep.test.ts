@@ -31,8 +31,12 @@ async function serve(cache: Cache, { gate = new Gate(), resave = false, options 
     if (path === '/login') session.user = 'ada'
     if (path === '/change') session.cart = query.item
     if (path === '/remember') session.cookie.maxAge = 30 * 86_400_000
+    if (path === '/forget') delete session.user
+    if (path === '/null') session.user = null
+    if (path === '/false') session.user = false
+    if (path === '/empty') delete session.cart
     if (path === '/logout') await promisify(session.destroy.bind(session))()
-    response.send([session.user ?? 'nobody', session.cart].join(' ').trim())
+    response.send([session.user || 'nobody', session.cart].join(' ').trim())
   })
   const url = await listen(app)
   const read = async (path: string, cookie: string) => (await fetch(url + path, { headers: { cookie } })).text()
@@ -82,6 +86,51 @@ describe.each(KINDS)('express-session over %s', (kind) => {
     gate.open()
     await slow
     expect([await first.read('/', cookie), await second.read('/', cookie)]).toEqual(['nobody', 'nobody'])
+  })
+
+  describe.each(['the same server', 'another server'])('beside a quicker request on %s', (where) => {
+    it.each([
+      ['is discarded after `delete session.user`', '/change?item=rice&slow', '/forget', 'nobody tea'],
+      ['is discarded after `session.user = null`', '/change?item=rice&slow', '/null', 'nobody tea'],
+      ['is discarded after `session.user = false`', '/change?item=rice&slow', '/false', 'nobody tea'],
+      ['is discarded if it only changes its cookie', '/remember?slow', '/forget', 'nobody tea'],
+      ['is kept if it logs out after another field was cleared', '/forget?slow', '/empty', 'nobody tea'],
+      ['is kept if no field was cleared', '/change?item=rice&slow', '/change?item=jam', 'ada rice'],
+    ])('a slow save %s', async (_name, slowPath, quickPath, expected) => {
+      const [one, two] = await open(kind)
+      const gate = new Gate()
+      const first = await serve(one, { gate, resave: true })
+      const second = where === 'the same server' ? first : await serve(two)
+      const cookie = await first.login()
+      await first.read('/change?item=tea', cookie)
+      const slow = first.read(slowPath, cookie)
+      await gate.reached
+      await second.read(quickPath, cookie)
+      gate.open()
+      await slow
+      expect([await first.read('/', cookie), await second.read('/', cookie)]).toEqual([expected, expected])
+      await first.read('/login', cookie)
+      expect(await second.read('/', cookie)).toMatch(/^ada/)
+    })
+  })
+
+  it("a request's later saves are discarded too, even if they clear a field that only it had set", async () => {
+    const [first, second] = (await open(kind)).map((cache) => promised(new SessionStore(cache))) as any[]
+    await first.set('a', lasting(60_000))
+    const slow = await first.get('a')
+    await second.set('a', Object.assign(await second.get('a'), { user: null }))
+    for (const step of [1, 2, undefined]) await first.set('a', Object.assign(slow, { step }))
+    expect(await second.get('a')).toEqual({ cookie: expect.anything(), user: null })
+  })
+
+  it.each(['awaited', 'unawaited'])('a request can restore a field that its own %s save has cleared', async (how) => {
+    const store = promised(new SessionStore((await open(kind))[0]))
+    await store.set('a', lasting(60_000))
+    const loaded = await store.get('a')
+    const first = store.set('a', Object.assign(loaded, { user: null }))
+    if (how === 'awaited') await first
+    await Promise.all([first, store.set('a', Object.assign(loaded, { user: 'bob' }))])
+    expect(await store.get('a')).toMatchObject({ user: 'bob' })
   })
 
   it('a change is kept while other requests renew the session and change its cookie', async () => {

@@ -32,6 +32,8 @@ function serve(plugin: string, cache: Cache, maxAge: number | undefined, gate = 
       request.session.user = query.user ?? 'ada'
     }
     if (params['*'] === 'rename') session.user = 'grace'
+    if (params['*'] === 'forget') delete session.user
+    if (params['*'] === 'sign-in') session.user = 'ada'
     if (params['*'] === 'logout') await session.destroy()
     return request.session?.user ?? 'nobody'
   })
@@ -61,6 +63,31 @@ describe.each(KINDS)('@fastify/session on %s', (kind) => {
     expect(await users()).toEqual(['ada', 'bob', 'nobody', 'nobody'])
     await Promise.all([ada(after, '/rename'), bob(after, '/login?user=admin')])
     expect(await users()).toEqual(['grace', 'admin', 'nobody', 'nobody'])
+  })
+})
+
+describe.each(KINDS)('a logout with `delete session.user` on %s', (kind) => {
+  it.each([
+    ['/rename?slow', 'nobody'],
+    ['/?slow', 'nobody'],
+    ['/login?user=bob&slow', 'bob'],
+  ])('and then a slower request to %s leave %s logged in', async (slowPath, user) => {
+    const gate = new Gate()
+    const caches = await open(kind)
+    const [first, second] = [serve(CURRENT, caches[0], 3_600_000, gate), serve(CURRENT, caches[1], 3_600_000)]
+    const visit = openBrowser()
+    await visit(first, '/login')
+    const slow = visit(first, slowPath)
+    await gate.reached
+    await visit(second, '/forget')
+    gate.open()
+    await slow
+    expect(await visit(second, '/')).toBe(user)
+
+    await visit(first, '/sign-in')
+    expect(await visit(second, '/')).toBe('ada')
+    const { value: json } = await caches[0].namespace<string>('session').values().next()
+    expect(Object.keys(JSON.parse(json)).sort()).toEqual(['__fastifySessionMetadata', 'cookie', 'user'])
   })
 })
 
