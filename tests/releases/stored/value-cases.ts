@@ -1,4 +1,6 @@
 /** Each format of a value: as it is, compressed, encrypted, and by a codec of the user. */
+/// <reference lib="esnext.temporal" />
+/// <reference lib="esnext.float16" />
 import { CENTURY_MS, RECORDED_AT, type StoredCase } from './case.js'
 
 const bytes = Uint8Array.of(0, 1, 127, 128, 255)
@@ -42,6 +44,24 @@ const SPECIAL = {
   error: Object.assign(new RangeError('too far'), { limit: 3, stack: 'RangeError: too far' }),
 }
 
+const TEMPORAL = {
+  instant: Temporal.Instant.from('2020-02-29T12:00:00.123456789Z'),
+  zoned: Temporal.ZonedDateTime.from('2020-10-25T02:30+01:00[Europe/Berlin]'),
+  date: Temporal.PlainDate.from('2020-02-29[u-ca=hebrew]'),
+  time: Temporal.PlainTime.from('12:00:00.000000001'),
+  dateTime: Temporal.PlainDateTime.from('2020-02-29T12:00'),
+  yearMonth: Temporal.PlainYearMonth.from('2020-02'),
+  monthDay: Temporal.PlainMonthDay.from('02-29'),
+  duration: Temporal.Duration.from({ months: 1, milliseconds: 2000 }),
+}
+
+/** Shows what deep equality can't see, such as a Temporal value's content. */
+const describeTemporal = (value: unknown): unknown[] => [
+  Object.prototype.toString.call(value),
+  String(value),
+  (value as Temporal.Duration).milliseconds,
+]
+
 const COMPRESSIBLE = {
   small: 'too small to be compressed',
   text: 'all work and no play '.repeat(100),
@@ -68,6 +88,56 @@ function caseOf(values: Record<string, unknown>, options: object = {}): StoredCa
 export const VALUE_CASES: Record<string, StoredCase> = {
   'plain values': caseOf(PLAIN),
   'special values': caseOf(SPECIAL),
+  'Temporal values': {
+    write: (cache) => cache.setMany(TEMPORAL),
+    read: async (cache) => [...(await cache.getMany(Object.keys(TEMPORAL))).values()].map(describeTemporal),
+    expected: Object.values(TEMPORAL).map(describeTemporal),
+  },
+  'URLs, half floats, raw JSON, and more errors': {
+    write: (cache) =>
+      cache.set('values', [
+        new URL('https://example.com/a?b#c'),
+        Float16Array.of(1.5, -2),
+        Reflect.get(JSON, 'rawJSON')('12345678901234567890'),
+        Object.assign(new DOMException('too late', 'TimeoutError'), { stack: '' }),
+        Object.assign(new AggregateError([SPECIAL.error], 'all failed'), { stack: '' }),
+      ]),
+    async read(cache) {
+      const [url, floats, raw, late, all] = await cache.get('values')
+      return [url.href, floats, JSON.stringify(raw), [late.name, late.message, late.code], [all.name, all.errors]]
+    },
+    expected: [
+      'https://example.com/a?b#c',
+      Float16Array.of(1.5, -2),
+      '12345678901234567890',
+      ['TimeoutError', 'too late', 23],
+      ['AggregateError', [SPECIAL.error]],
+    ],
+  },
+  "a set's member that's also elsewhere, a map's property, and a pattern's position": {
+    write(cache) {
+      const user = { id: 7 }
+      const page = Object.assign(new Map([[1, 'one']]), { total: 40 })
+      const pattern = Object.assign(/a/g, { lastIndex: 3 })
+      return cache.set('values', { users: [user], banned: new Set([user]), page, pattern })
+    },
+    async read(cache) {
+      const { users, banned, page, pattern } = await cache.get('values')
+      return [users, banned.has(users[0]), [...page], page.total, pattern.lastIndex]
+    },
+    expected: [[{ id: 7 }], true, [[1, 'one']], 40, 3],
+  },
+  'a URL and a Temporal value with registered codecs': {
+    options: {
+      classes: {
+        URL: { class: URL, encode: String, decode: (href: string) => new URL(href) },
+        Instant: { class: Temporal.Instant, encode: String, decode: (text: string) => Temporal.Instant.from(text) },
+      },
+    },
+    write: (cache) => cache.set('values', [new URL('https://example.com/'), TEMPORAL.instant]),
+    read: async (cache) => (await cache.get('values')).map(describeTemporal),
+    expected: [new URL('https://example.com/'), TEMPORAL.instant].map(describeTemporal),
+  },
   'compressed values': caseOf(COMPRESSIBLE, { compression: true }),
   'encrypted values': caseOf({ text: 'secret', number: 7, map: SPECIAL.map }, { encryption: [NEW_KEY, OLD_KEY] }),
   'a value that is compressed, encrypted and tagged': {

@@ -47,7 +47,7 @@ export interface CodecOptions {
   /**
    * The serialization format: `'msgpack'`, `'json'`, or a custom codec that returns bytes or text. `'json'` uses
    * `JSON.stringify`, so it calls `toJSON` methods.
-   * @defaultValue 'msgpack', which preserves `Date`, `Map`, `Set`, and binary data, but not `URL` or `AggregateError`
+   * @defaultValue 'msgpack', which preserves `Date`, Temporal values, `Map`, `Set`, `URL`, and binary data
    */
   codec?: CodecChoice | undefined
   /**

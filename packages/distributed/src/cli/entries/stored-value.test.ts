@@ -1,3 +1,4 @@
+/// <reference lib="esnext.temporal" />
 import { expect, it } from 'vitest'
 import { ValueCodec } from '../../codec/value-codec.js'
 import { formatDuration } from '../units.js'
@@ -24,6 +25,14 @@ it.each<[unknown, string, unknown]>([
 ])('formats the stored value %o as text and as JSON', async (value, text, json) => {
   const decoded = await decodeStored('key', codec.encode('key', value))
   expect([formatValue(decoded), toJsonValue(decoded)]).toEqual([text, json])
+})
+
+it.each<[unknown, unknown]>([
+  [new URL('https://example.com/a'), typed('URL', 'https://example.com/a')],
+  [Temporal.PlainDate.from('2030-01-02'), typed('Temporal.PlainDate', '2030-01-02')],
+  [new DOMException('late', 'TimeoutError'), typed('Error', { name: 'TimeoutError', message: 'late' })],
+])('formats the stored value %s as JSON, although it has no properties', async (value, json) => {
+  expect(toJsonValue(await decodeStored('key', codec.encode('key', value)))).toMatchObject(json as object)
 })
 
 it('throws when decoding a truncated stored value', async () => {

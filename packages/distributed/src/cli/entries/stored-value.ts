@@ -1,6 +1,8 @@
 /** Decodes values without the application's classes and codec, and shows them as text and as JSON. */
 import { inspect, types } from 'node:util'
+import { typeTagOf } from '@mtaio/core/engine'
 import { CacheSerializationError } from '@mtaio/exceptions'
+import { isTemporal } from '../../codec/built-ins/temporal.js'
 import { ClassRegistry, isPlainObject } from '../../codec/classes.js'
 import { BYTES, type Encoded, MSGPACK_CLASSES } from '../../codec/encoded.js'
 import { messageOf } from '../../codec/refusal.js'
@@ -68,7 +70,8 @@ export function toJsonValue(value: unknown): unknown {
   if (Array.isArray(value)) return Array.from(value, toJsonValue)
   if (value instanceof Instance) return typed(value.name, toJsonValue(value.data))
   if (value instanceof Date) return typed('Date', value.toJSON())
-  if (value instanceof RegExp) return typed('RegExp', String(value))
+  if (value instanceof RegExp || value instanceof URL || isTemporal(value))
+    return typed(typeTagOf(value), String(value))
   if (value instanceof Map || value instanceof Set) return typed(value.constructor.name, toJsonValue([...value]))
   if (types.isArrayBuffer(value)) return typed('ArrayBuffer', Buffer.from(value).toString('base64'))
   if (ArrayBuffer.isView(value)) {
@@ -76,5 +79,6 @@ export function toJsonValue(value: unknown): unknown {
     return typed(value.constructor.name, bytes.toString('base64'))
   }
   const properties = Object.getOwnPropertyNames(value).map((name) => [name, toJsonValue(Reflect.get(value, name))])
+  if (value instanceof DOMException) properties.unshift(['name', value.name], ['message', value.message])
   return value instanceof Error ? typed('Error', Object.fromEntries(properties)) : Object.fromEntries(properties)
 }
