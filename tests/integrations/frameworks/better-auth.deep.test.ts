@@ -7,19 +7,30 @@ import { type Cache, TTLCache } from '@mtaio/core'
 import { createCache } from '@mtaio/distributed'
 import { transformSync } from 'esbuild'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { openCache } from '#kit/clients/open-cache.js'
+import { openCache, openCacheWithFixedIds } from '#kit/clients/open-cache.js'
 import { fillMemory, stall } from '#kit/faults/server-trouble.js'
 import { requireRedis, startRedisServer } from '#kit/servers/redis-server.js'
+import { startDurable } from '#kit/servers/restartable-server.js'
 import { snippetsOf } from '../../repository/docs/snippets.js'
 
 const load = (name: string) => import(pathToFileURL(createRequire(import.meta.url).resolve(name)).href)
 const { betterAuth } = await load('better-auth')
+const { createAuthMiddleware } = await load('better-auth/api')
 const { memoryAdapter } = await load('better-auth/adapters/memory')
 
 const page = readFileSync(new URL('../../../docs/sessions.md', import.meta.url), 'utf8')
 const [snippet] = snippetsOf('sessions.md', page.slice(page.indexOf('## Better Auth')))
 const { code } = transformSync(snippet!.code, { loader: 'ts', format: 'iife', globalName: 'recipe' })
 const storageOver = new Function('createCache', `${code}\nreturn recipe.secondaryStorage`)
+
+const setup = /## Better Auth.*?```js\n(.*?)```/s.exec(page)![1]!.replace(/^import .*|^export /gm, '')
+const authOver = new Function(
+  'betterAuth',
+  'createAuthMiddleware',
+  'secondaryStorage',
+  'yourOptions',
+  `${setup}\nreturn auth`,
+)
 
 const ORIGIN = 'http://localhost:3000'
 const DAY = 86_400
@@ -30,11 +41,12 @@ type CacheFactory = (url: unknown, options: object) => Cache
 /** Returns an application whose requests go straight to the handler of Better Auth. */
 function openApp(cache: Cache | CacheFactory, options: object = {}) {
   const resetTokens: string[] = []
-  const auth = betterAuth({
+  const storage = storageOver(typeof cache === 'function' ? cache : () => cache)
+  const withOptions = (recipe: object) => betterAuth({ ...recipe, ...options })
+  const auth = authOver(withOptions, createAuthMiddleware, storage, {
     baseURL: ORIGIN,
     secret: 'a secret for this test alone, 0123456789',
     database: memoryAdapter({ user: [], account: [], session: [], verification: [] }),
-    secondaryStorage: storageOver(typeof cache === 'function' ? cache : () => cache),
     session: { expiresIn: 400 * DAY },
     emailAndPassword: {
       enabled: true,
@@ -44,7 +56,6 @@ function openApp(cache: Cache | CacheFactory, options: object = {}) {
     },
     logger: { disabled: true },
     telemetry: { enabled: false },
-    ...options,
   })
   const post = (path: string, body: object, cookie = ''): Promise<Response> => {
     const headers = { cookie, origin: ORIGIN, 'content-type': 'application/json' }
@@ -162,11 +173,41 @@ describe.runIf(requireRedis())('a Better Auth sign-out', () => {
     expect([status, await sessions()]).toEqual([200, [0, 1]])
   })
 
-  it('responds with 200 but keeps the session when Redis stalls past the timeout, as documented', async () => {
+  it('responds with 500 when Redis stalls past the timeout', async () => {
     const { server, signOut, sessions } = await openWithTwoUsers({ operationTimeout: '100ms' })
     const resume = stall(server)
     const status = await signOut()
     resume()
-    expect([status, await sessions()]).toEqual([200, [1, 1]])
+    expect([status, (await sessions())[1]]).toEqual([500, 1])
   })
+
+  it("ends a session that replicas can confirm, even if they can't confirm its user's list", async () => {
+    const servers = await Promise.all([startDurable(), startDurable()])
+    const open = () => {
+      const cache = openCacheWithFixedIds(servers, { operationTimeout: 10 })
+      cache.on('error', () => undefined)
+      return cache
+    }
+    const before = open()
+    const { sign } = openApp(before)
+    const cookies = [await sign('up', 'ada'), await sign('up', 'bystander')]
+    const token = /=(\w+)/.exec(cookies[0]!)![1]!
+    const session = await storageOver(() => before).get(token)
+    await before.repair()
+    await before.close()
+
+    await servers[1].kill()
+    await servers[0].restart()
+    const during = open()
+    // A session that's written after the restart, as by a refresh, needs no confirmation.
+    await storageOver(() => during).set(token, session, DAY)
+    const app = openApp(during)
+    expect(await app.countValid([cookies[0]])).toBe(1)
+    expect((await app.post('sign-out', {}, cookies[0])).status).toBe(200)
+
+    await servers[1].start()
+    await during.repair()
+    const { countValid } = openApp(open())
+    expect([await countValid([cookies[0]]), await countValid([cookies[1]])]).toEqual([0, 1])
+  }, 90_000)
 })

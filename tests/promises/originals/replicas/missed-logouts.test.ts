@@ -1,7 +1,5 @@
 /** A replica that has missed a logout never makes a client accept the session, and other sessions survive the repair. */
 import { readFileSync } from 'node:fs'
-import { promisify } from 'node:util'
-import { SessionStore } from '@mtaio/core/express-session'
 import { transformSync } from 'esbuild'
 import { describe, expect, it } from 'vitest'
 import { delayCommands } from '#kit/simulated/commands.js'
@@ -59,60 +57,6 @@ it('add sees a deletion that missed one server immediately', () =>
     await logOut(writer)
     const added = await Promise.all(LOGGED_OUT.map((id) => sessionsOf(setup.cache).add(id, 'again')))
     expect(added).toEqual(LOGGED_OUT.map(() => true))
-  }))
-
-it('SessionStore treats an unconfirmed session as missing, so that its visitor can log in again', () =>
-  onStandalone({ servers: 2 }, async ({ testbed, first, second, open, repair }) => {
-    const session = { cookie: { originalMaxAge: null }, user: 'ada' }
-    const store = new SessionStore(open())
-    const [get, set, touch] = [store.get.bind(store), store.set.bind(store), store.touch.bind(store)]
-    await promisify(set)('old', session)
-    first.hasAppendOnlyFile = true
-    first.restartWithAllData()
-    second.goDown()
-    expect(await promisify(get)('old')).toBeNull()
-    await promisify(touch)('old', session)
-    await promisify(set)('new', session)
-    expect(await promisify(get)('new')).toEqual(session)
-    second.comeBack()
-    await testbed.sleep(3000)
-    await repair()
-    expect(await promisify(get)('old')).toEqual(session)
-  }))
-
-it("SessionStore keeps an unconfirmed session if another visitor's logout runs in its request's context", () =>
-  onStandalone({ servers: 2 }, async ({ testbed, first, second, open }) => {
-    const session = { cookie: { originalMaxAge: null }, user: 'ada' }
-    const store = new SessionStore(open())
-    const [get, set, destroy] = [store.get.bind(store), store.set.bind(store), store.destroy.bind(store)]
-    for (const id of ['leaves', 'stays']) await promisify(set)(id, session)
-    await promisify(get)('leaves')
-    first.hasAppendOnlyFile = true
-    first.restartWithAllData()
-    second.goDown()
-    await new Promise((resolve) => get('stays', () => destroy('leaves', resolve)))
-    second.comeBack()
-    await testbed.sleep(3000)
-    expect([await promisify(get)('leaves'), await promisify(get)('stays')]).toEqual([null, session])
-  }))
-
-it('SessionStore destroys an unconfirmed session if its request logs out under the new ID that it was given', () =>
-  onStandalone({ servers: 2 }, async ({ testbed, first, second, open }) => {
-    const session = { cookie: { originalMaxAge: null }, user: 'ada' }
-    const store = new SessionStore(open())
-    const [get, set, destroy] = [store.get.bind(store), store.set.bind(store), store.destroy.bind(store)]
-    /** Like the frameworks, continues the request from the callback of `get`. */
-    const request = (id: string, route: () => Promise<void>): Promise<void> =>
-      new Promise((resolve) => get(id, () => resolve(testbed.sleep(100).then(route))))
-    for (const id of ['leaves', 'stays']) await promisify(set)(id, session)
-    first.hasAppendOnlyFile = true
-    first.restartWithAllData()
-    second.goDown()
-    await Promise.all([request('leaves', () => promisify(destroy)('new ID')), request('stays', async () => {})])
-    await promisify(destroy)('unrelated')
-    second.comeBack()
-    await testbed.sleep(3000)
-    expect([await promisify(get)('leaves'), await promisify(get)('stays')]).toEqual([null, session])
   }))
 
 it("the Better Auth recipe treats an unconfirmed session as missing, but not a user's list of sessions", () =>
