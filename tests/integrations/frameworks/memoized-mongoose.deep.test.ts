@@ -74,14 +74,14 @@ describe.each(BACKENDS)('Mongoose on %s', (backend) => {
     expect(errors).toEqual([])
   })
 
-  it('returns hydrated documents to every caller, but caches none', async () => {
+  it('gives each caller its own hydrated documents, and caches none', async () => {
     const { cache } = await open()
     const findUser = memoize(cache, async (name: string) => User.find({ name }), { namespace: 'findUser' })
     for (const [user] of await missJoinAndHit(() => findUser('Ada'))) {
       expect(user).toBeInstanceOf(User)
       expect(user.toObject()).toEqual(ROWS[0])
     }
-    expect(find).toHaveBeenCalledTimes(2)
+    expect(find).toHaveBeenCalledTimes(4)
   })
 
   describe('with a sort object as an argument', () => {

@@ -105,7 +105,7 @@ describe.each(['a TTLCache', ...BACKENDS])('memoize on %s', (backend) => {
     const expected = await read(await call('cats'))
     const requestsPerCall = api.requests.splice(0).length
     expect(await missJoinAndHit(async () => read(await cached('cats')))).toEqual(Array(4).fill(expected))
-    expect(api.requests).toHaveLength(requestsPerCall * (holdsReferences ? 1 : 2))
+    expect(api.requests).toHaveLength(requestsPerCall * (holdsReferences ? 1 : 4))
     expect(await cache.has(cached.keyOf('cats'))).toBe(holdsReferences)
     if (holdsReferences) return
     // `PLAIN_CALLS` follows this advice.

@@ -9,13 +9,6 @@ it('callers that share a load receive the same error', () =>
     expect([first.message, second === first]).toEqual(['the database is down', true])
   }))
 
-it("callers share a result that can't be serialized", () =>
-  onOneServer({}, async ({ cache, slowLoad }) => {
-    const result = { render() {} }
-    const results = await Promise.all([1, 2].map(() => cache.getOrSet('key', slowLoad(50, result))))
-    for (const each of results) expect(each).toBe(result)
-  }))
-
 it('a listener receives the same object as the caller', () =>
   onOneServer({}, async ({ cache }) => {
     const heard: unknown[] = []

@@ -249,17 +249,3 @@ it("the memoization guide's saveUser succeeds even if its invalidations fail", a
   await saveUser({ id: '7', name: 'Grace' })
   expect([users.size, console.error.mock.calls.length]).toEqual([1, 1])
 })
-
-it.runIf(requireRedis())(
-  "freezing values in 'hit' and 'load' listeners catches a change to a near cache's object",
-  async () => {
-    const cache = openCache([await startRedisServer()], { nearCache: true, operationTimeout: 20 })
-    cache.on('hit', (_key, value) => Object.freeze(value))
-    cache.on('load', (_key, value) => Object.freeze(value))
-    await vi.waitFor(async () => {
-      expect(Object.isFrozen(await cache.getOrSet('post', () => ({ title: 'Hello' })))).toBe(true)
-      expect(cache.getStats().near?.hits).toBeGreaterThan(0)
-    }, PATIENT)
-    expect(Object.isFrozen(await cache.getOrSet('other', () => ({})))).toBe(true)
-  },
-)

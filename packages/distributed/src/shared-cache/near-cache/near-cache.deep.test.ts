@@ -55,7 +55,7 @@ it("a near cache doesn't leak memory for closed namespaces", async () => {
 it('a near cache releases its values for garbage collection when the cache closes', async () => {
   setFlagsFromString('--expose-gc')
   const gc = runInNewContext('gc')
-  const cache = openCache([await startNode()], { nearCache: true, operationTimeout: 20 })
+  const cache = openCache([await startNode()], { nearCache: true, copyOnRead: false, operationTimeout: 20 })
   await cache.set('k', { name: 'Ada' })
   await cache.start()
   const value = new WeakRef((await cache.get('k')) as object)

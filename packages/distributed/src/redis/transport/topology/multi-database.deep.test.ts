@@ -1,6 +1,7 @@
 /** node-redis's multi-database clients switch to another server while the old one stays connected. */
 import { createMultiDbClient, createMultiDbClientPool, createMultiDbCluster } from 'redis'
 import { describe, expect, it, vi } from 'vitest'
+import { isNearHit } from '#kit/clients/near-hits.js'
 import { closeAfterTest, requireRedis, startRedisServer } from '#kit/servers/redis-server.js'
 import { startOneShardCluster } from '#kit/servers/redis-topologies.js'
 import { DistributedCache } from '../../cache/distributed-cache.js'
@@ -57,9 +58,7 @@ describe.runIf(requireRedis())('when a multi-database client switches databases,
     closeAfterTest(() => client.destroy())
     const cache = open({ id: 'both', client }, true)
     const read = () => Promise.all([cache.get('overwritten'), cache.get('deleted')])
-    // Only near cache hits return the same object twice.
-    const warm = (key: string) =>
-      vi.waitFor(async () => expect(await cache.get(key)).toBe(await cache.get(key)), PATIENT)
+    const warm = (key: string) => vi.waitFor(async () => expect(await isNearHit(cache, key)).toBe(true), PATIENT)
     await warm('overwritten')
     await warm('deleted')
 
