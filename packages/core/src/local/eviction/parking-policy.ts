@@ -7,7 +7,7 @@
  * they're used. A store adds this wrapper only when it first parks an entry, so other caches have no overhead.
  */
 import { lru, type Policy } from '@mtaio/policies'
-import { FOREVER } from '../input/duration.js'
+import { FOREVER } from '../../input/duration.js'
 
 export class ParkingPolicy implements Policy {
   readonly admits: boolean

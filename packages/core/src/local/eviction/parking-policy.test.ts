@@ -2,8 +2,8 @@
 import { POLICIES, type PolicyFactory } from '@mtaio/policies'
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { dump } from './tools/dump.js'
-import { TTLCache } from './ttl-cache.js'
+import { dump } from '../tools/dump.js'
+import { TTLCache } from '../ttl-cache.js'
 
 describe.each(Object.entries(POLICIES))('with the %s eviction policy', (_, factory) => {
   it("doesn't rescan zero-weight entries on every maxWeight eviction", () => {
