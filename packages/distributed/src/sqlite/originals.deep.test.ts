@@ -1,4 +1,5 @@
 /** Tests that a full file keeps its originals, and that they can't fill all of it. */
+import { withLock } from '@mtaio/core'
 import { ManualClock } from '@mtaio/core/testing'
 import type { SharedCache } from '@mtaio/distributed'
 import { describe, expect, it } from 'vitest'
@@ -139,6 +140,75 @@ describe('once sessions fill their share of the file', () => {
     const sessions = sessionsOf(how === 'expire' ? open() : cache)
     await sessions.set('ada', 1)
     expect(await sessions.get('ada')).toBe(1)
+  })
+})
+
+describe('sessions that grow with each save', () => {
+  /** Enlarges every session by `step` bytes per round, until a round changes none. Returns their lengths. */
+  async function grow(stores: readonly SharedCache[], keys: readonly string[], step: number, ttl: string, start = 0) {
+    const lengths = keys.map(() => start)
+    await Promise.all(keys.map((key) => stores[0]!.set(key, 's'.repeat(start), ttl)))
+    for (let total = start * keys.length; total < 2 * MAX_BYTES;) {
+      const saves = keys.map(async (key, at) => {
+        await stores[at % stores.length]!.set(key, 's'.repeat(lengths[at]! + step), ttl)
+        lengths[at]! += step
+      })
+      const refusals = (await Promise.allSettled(saves)).filter((result) => result.status === 'rejected')
+      for (const { reason } of refusals) expect(reason).toMatchObject(FULL)
+      if (refusals.length === keys.length) return lengths
+      total += step * (keys.length - refusals.length)
+    }
+    throw new Error('growth was never refused')
+  }
+
+  it.each([
+    { count: 100, step: 900, ttl: '1d' },
+    { count: 700, step: 900, ttl: '10m' },
+    { count: 20, step: 5000, ttl: '1d' },
+    { count: 100, step: 30, ttl: '1d', start: 14_000 },
+  ])('stop near the limit, and all else works: %o', async ({ count, step, ttl, start }) => {
+    const { path, open } = sharedFile()
+    const [cache, other] = [open(), open()]
+    const sessions = sessionsOf(cache)
+    const keys = numbered('session ', count)
+    const lengths = await grow([sessions, sessionsOf(other)], keys, step, ttl, start)
+    expect(bytesOnDisk(path)).toSatisfy((bytes: number) => bytes > 0.7 * MAX_BYTES && bytes < 1.2 * MAX_BYTES)
+    const stored = await sessions.getMany(keys)
+    expect(keys.map((key) => stored.get(key).length)).toEqual(lengths)
+
+    await flood(cache)
+    let loads = 0
+    for (let read = 0; read < 250; read++) await cache.getOrSet(`row ${read % 50}`, () => `${loads++}`.repeat(200))
+    expect(loads).toBe(50)
+    expect(await withLock(other, 'job', () => 'ran')).toBe('ran')
+    await sessions.set(keys[0]!, 'r'.repeat(lengths[0]!), '30d')
+    expect([await sessions.touch(keys[1]!, '30d'), await sessions.delete(keys[2]!)]).toEqual([true, true])
+  })
+
+  it('can still gain and lose a few bytes at the limit, any number of times', async () => {
+    const sessions = sessionsOf(sharedFile().open())
+    await sessions.set('ada', '')
+    await grow([sessions], KEYS, 900, '1d')
+    await fill(sessions, 1000, 60)
+    for (let save = 0; save < 1000; save++) await sessions.set('ada', save % 2 === 0 ? 'a'.repeat(30) : '')
+    await expect(sessions.set('ada', 'a'.repeat(900))).rejects.toMatchObject(FULL)
+  })
+
+  it("don't stop a lock with a longer token from replacing an expired one", async () => {
+    const { clock, open } = sharedFile()
+    const sessions = sessionsOf(open())
+    await grow([sessions], KEYS, 900, '1d')
+    await sessions.add('lock', 'short', '10ms')
+    clock.advance(10)
+    expect(await sessions.add('lock', 'long'.repeat(20_000), '30s')).toBe(true)
+  })
+
+  it('can grow again once others are deleted', async () => {
+    const sessions = sessionsOf(sharedFile().open())
+    const lengths = await grow([sessions], KEYS, 900, '1d')
+    await sessions.deleteMany(KEYS.slice(50))
+    await sessions.set(KEYS[0]!, 's'.repeat(lengths[0]! + 900))
+    expect(await sessions.get(KEYS[0]!)).toHaveLength(lengths[0]! + 900)
   })
 })
 

@@ -13,24 +13,40 @@ import type { Database } from '../file/database.js'
 import type { DiskShare } from '../file/disk-share.js'
 import { usedBytes } from '../file/pages.js'
 
-/** The fraction of the space for entries that long-lived originals can fill. The rest keeps caching useful. */
-const LONG_LIVED_SHARE = 0.9
-/** Locks and rate limits must keep working when sessions fill the file, so they may take it a little past its limit. */
-const SHORT_LIVED_SHARE = 1.05
+/**
+ * How far each kind of write can fill the file with originals. A share below 1 is a fraction of the space for entries,
+ * and the rest keeps caching useful. A share above 1 takes the file a little past its limit.
+ */
+const SHARES = {
+  /** New entries, such as sessions. */
+  longLived: 0.9,
+  /** Updates that enlarge an entry. Users who are logged in can continue for a while after logins start to fail. */
+  growth: 0.95,
+  /** New locks and rate-limit counters, which must keep working when sessions fill the file. */
+  shortLived: 1.05,
+  /** Growth that's small enough to use the slack. */
+  slack: 1.1,
+}
 /** The longest lifetime of a short-lived original, in ms. It's a common window for rate limits. */
 const SHORT_LIFE = 15 * 60_000
-/** An update that adds at most this many bytes is never refused, so that saving a session always renews it. */
-const FREE_GROWTH = 1024
+/**
+ * A save that renews a session or logs its user out can add a few bytes, as `false` does in place of `true`. Beyond the
+ * share for growth, updates that add at most `SMALL_GROWTH` bytes each can therefore add `SLACK` bytes per process.
+ */
+const SMALL_GROWTH = 32
+const SLACK = 8 * 1024
 /** How long a refusal is repeated without measuring again, in ms, unless the file's contents shrink. */
 const REFUSAL_TTL = 1000
 /** The maximum number of cleanup batches that run before a refusal. */
 const MAX_TIDY_STEPS = 4
 
-type Limit = 'longLived' | 'shortLived'
+type Limit = keyof typeof SHARES
 
 export class OriginalsQuota {
   /** The bytes that can be stored before the next measurement. */
-  readonly #allowance: Record<Limit, number> = { longLived: 0, shortLived: 0 }
+  readonly #allowance: Record<Limit, number> = { longLived: 0, growth: 0, shortLived: 0, slack: 0 }
+  /** The unused part of `SLACK`. */
+  #slack = SLACK
   #refusal = { excess: 0, at: Number.NEGATIVE_INFINITY }
 
   /** @param tidy - Removes a batch of expired and invalidated entries, and returns whether more are likely. */
@@ -44,25 +60,39 @@ export class OriginalsQuota {
     let bytes = 0
     let limit: Limit = 'shortLived'
     for (const row of rows) {
-      const oldLength = database.number('SELECT length(record) FROM entries WHERE key = ?', row.key)
-      if (oldLength === undefined) {
-        bytes += row.bytes
-        if (row.keptUntil > now + SHORT_LIFE) limit = 'longLived'
-      } else if (row.record.length > oldLength + FREE_GROWTH) bytes += row.record.length - oldLength
+      const demand = demandOf(database, row, now)
+      if (demand.bytes <= 0) this.#slack = Math.min(SLACK, this.#slack - demand.bytes)
+      else {
+        bytes += demand.bytes
+        if (SHARES[demand.limit] < SHARES[limit]) limit = demand.limit
+      }
     }
+    if (this.#take(database, bytes, limit, now)) {
+      if (limit === 'growth') this.#slack = SLACK
+      return undefined
+    }
+    const isSmallGrowth = limit === 'growth' && bytes <= Math.min(SMALL_GROWTH, this.#slack)
+    if (!isSmallGrowth || !this.#take(database, bytes, 'slack', now)) return fullError(database.path)
+    this.#slack -= bytes
+    return undefined
+  }
+
+  /** Takes bytes from a limit's allowance, or else measures the file. Returns whether they fit. */
+  #take(database: Database, bytes: number, limit: Limit, now: number): boolean {
     if (bytes <= this.#allowance[limit]) {
       this.#allowance[limit] -= bytes
-      return undefined
+      return true
     }
     const hasRoom = this.#hasRoom(database, bytes, limit, now)
     this.#allowance[limit] = hasRoom ? this.disk.limits.unchecked : 0
-    return hasRoom ? undefined : fullError(database.path)
+    return hasRoom
   }
 
   #hasRoom(database: Database, bytes: number, limit: Limit, now: number): boolean {
     this.disk.measure(database)
     const { used, changes } = this.disk.limits
-    const maxBytes = limit === 'longLived' ? LONG_LIVED_SHARE * (used - changes) : SHORT_LIVED_SHARE * used
+    const share = SHARES[limit]
+    const maxBytes = share * (share < 1 ? used - changes : used)
     const excess = (): number => usedBytes(database) - database.state.changeBytes + bytes - maxBytes
     const refusal = this.#refusal
     if (Math.abs(now - refusal.at) < REFUSAL_TTL && excess() >= refusal.excess) return false
@@ -72,6 +102,17 @@ export class OriginalsQuota {
     this.#refusal = { excess: excess(), at: now }
     return false
   }
+}
+
+/** Returns how many bytes a write adds, which is negative if the entry shrinks, and the limit that applies to them. */
+function demandOf(database: Database, row: NewRow, now: number): { bytes: number; limit: Limit } {
+  const limitIfNew = row.keptUntil > now + SHORT_LIFE ? 'longLived' : 'shortLived'
+  const old = database.sql('SELECT length(record), kept_until FROM entries WHERE key = ?')
+  const [length, keptUntil] = old.get<[number, number | null]>(row.key) ?? []
+  if (length === undefined) return { bytes: row.bytes, limit: limitIfNew }
+  // Taking over an expired lock reuses its row, but isn't growth, even if the new holder's token is longer.
+  const hasExpired = (keptUntil ?? Number.POSITIVE_INFINITY) <= now
+  return { bytes: row.record.length - length, limit: hasExpired ? limitIfNew : 'growth' }
 }
 
 function fullError(path: string): CacheConnectionError {
