@@ -53,6 +53,11 @@ export class SqliteRetryQueue {
     return this.#size > 0 || this.#hasOverflowed
   }
 
+  /** A lower bound for the number of queued deletions and invalidations. */
+  get deletionCount(): number {
+    return Math.max(this.#size, Number(this.#hasOverflowed))
+  }
+
   get #hasOverflowed(): boolean {
     return this.#lost.size > 0 || this.#droppedKeys !== undefined
   }
