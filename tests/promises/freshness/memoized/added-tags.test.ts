@@ -68,6 +68,27 @@ describe.each(shared)('a deploy that adds `tags`, %s', (_, open) => {
   })
 })
 
+it('a near cache that `get` has filled with the untagged result serves only the tagged one', () =>
+  inScenario(ONE_SERVER, async ({ testbed, other, newClient }) => {
+    const { row, query, untagged, withTags } = database()
+    await untagged(other)(7)
+    const current = newClient({ nearCache: true })
+    await current.start()
+    await testbed.sleep(100)
+    const find = withTags(current)
+    await current.get(find.keyOf(7))
+    row.name = 'Grace'
+    await current.deleteByTag('users')
+    expect(current.getStats().near?.items).toBe(1)
+    expect(await find(7)).toEqual({ name: 'Grace' })
+
+    await testbed.sleep(100)
+    await find(7)
+    current.resetStats()
+    await find(7)
+    expect([current.getStats().near?.hits, query.mock.calls.length]).toEqual([1, 2])
+  }))
+
 describe.each([7, 'ada'])('a deploy that adds `resultTags`, called with %o', (id) => {
   it('loads once per version while both run', () =>
     inScenario(ONE_SERVER, async ({ cache, other }) => {
