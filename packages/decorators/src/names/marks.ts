@@ -12,9 +12,23 @@ let uniqueMarks = 0
  * Returns a mark that nothing else has, even in another process that shares the cache or restores its dump. Call it
  * only during a call, because Cloudflare Workers don't allow random numbers at module scope.
  */
-export function uniqueMark(): string {
+function uniqueMark(): string {
   idOfProcess ??= shortDigest(`${Math.random()} ${Math.random()} ${Date.now()}`)
   return `@${idOfProcess}.${++uniqueMarks};`
+}
+
+const objectMarks = new WeakMap<object, string>()
+
+/** Returns the mark of an instance or a function, which no other object has. */
+export function markOfObject(object: object): string {
+  const mark = objectMarks.get(object) ?? uniqueMark()
+  objectMarks.set(object, mark)
+  return mark
+}
+
+/** Returns the marks in a fingerprint that could be from `markOfObject`. */
+export function objectMarksIn(fingerprint: string): readonly string[] {
+  return fingerprint.match(/@[\da-f]+\.\d+;/g) ?? []
 }
 
 /**

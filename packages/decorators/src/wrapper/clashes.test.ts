@@ -23,7 +23,9 @@ describeConventions(({ run }) => {
 
   it.each([null, () => 'acme'])('refuses two methods of a class with one namespace and keyThis %s', async (keyThis) => {
     const options = { ...shared, keyThis }
-    await expect(shopWith(options, options).user(7)).rejects.toThrow(/give each method its own/)
+    const shop = shopWith(options, options)
+    await shop.user(7)
+    await expect(shop.orders(7)).rejects.toThrow(/give each method its own/)
   })
 
   it.each([{ namespace: 'orders' }, { key: (id: number) => ['orders', id] }, { keyThis: () => 'orders' }])(
@@ -39,8 +41,100 @@ describeConventions(({ run }) => {
       run<any[]>(NAMESAKES, { ...decorators, cache: asShared(new TTLCache()), keyThis })
     const [users, orders] = repositories((self) => self.tenant)
     await users.find(1)
-    await expect(orders.find(2)).rejects.toThrow(/two classes named 'Repository'/)
+    expect(await orders.find(1)).toBe('orders')
+    await expect(users.find(1)).rejects.toThrow(/two classes named 'Repository'/)
     const advised = repositories((self) => [self.table, self.tenant])
     expect(await Promise.all(advised.map((each) => each.find(7)))).toEqual(['users', 'orders'])
+  })
+
+  /** Declares a service whose decorator was pasted from another's. */
+  const service = (name: string, cache: unknown, options: object = shared) =>
+    run<any>(`class ${name} { @withCache(cache, options) async find(id) { return '${name}' } }; return new ${name}()`, {
+      ...decorators,
+      cache,
+      options,
+    })
+
+  it.each([
+    ['keyThis: null', shared],
+    ['a tenant', { ...shared, keyThis: () => 'acme' }],
+    ['a key', { ...shared, key: (id: number) => id }],
+  ])('refuses a second service whose decorator was copied, with %s', async (_name, options) => {
+    for (const source of [
+      new TTLCache(),
+      (
+        (cache) => () =>
+          cache
+      )(new TTLCache()),
+    ]) {
+      const [users, products] = ['Users', 'Products'].map((name) => service(name, source, options))
+      expect([await users.find(1), await users.find(1)]).toEqual(['Users', 'Users'])
+      await expect(products.find(1)).rejects.toThrow(/Products.find\(\) and Users.find\(\) both have/)
+      expect(await users.find(1)).toBe('Users')
+    }
+  })
+
+  it('gives a service that is loaded later its own results, and a write reaches both', async () => {
+    const cache = new TTLCache()
+    const users = service('Users', cache)
+    await users.find(1)
+    const products = service('Products', cache)
+    const calls = () => Promise.all([products, products, products, users].map((each) => each.find(1)))
+    expect([await calls(), await calls()]).toEqual(Array(2).fill(['Products', 'Products', 'Products', 'Users']))
+    expect(products.find.getStats()).toMatchObject({ loads: 1, misses: 3, hits: 3 })
+    await decorators.cachedMethod(users, 'find').invalidate(1)
+    expect(cache.getStats().items).toBe(0)
+  })
+
+  it('refuses a service that is loaded later in originals, whose results have no label', async () => {
+    const cache = new TTLCache().namespace('tokens', { originals: true })
+    await service('Users', cache).find('1')
+    await expect(service('Products', cache).find('1')).rejects.toThrow(/both have the namespace/)
+  })
+
+  it.each([
+    async function findUser(_id: number) {
+      return 'user'
+    },
+    [async (_id: number) => 'user'][0]!,
+  ])('refuses a method that has the namespace of an earlier function', async (fn) => {
+    const cache = new TTLCache()
+    const find = decorators.memoize(cache, fn, { namespace: 'shop' })
+    await find(1)
+    await expect(service('Products', cache).find(1)).rejects.toThrow(/both have the namespace 'shop'/)
+    expect(await find(1)).toBe('user')
+  })
+
+  it('tells apart two overrides of one method that were given the same namespace', async () => {
+    const [users, products] = run<any[]>(
+      `class Repo { @withCache(cache, { namespace: 'repo', keyThis: null }) async find(id) {} }
+       class Users extends Repo { @withCache(cache, shared) async find(id) { return 'user' } }
+       class Products extends Repo { @withCache(cache, shared) async find(id) { return 'product' } }
+       return [new Users(), new Products()]`,
+      { ...decorators, cache: new TTLCache(), shared },
+    )
+    await users.find(1)
+    await expect(products.find(1)).rejects.toThrow(/both have the namespace/)
+  })
+
+  it('lets a reloaded class use its results', async () => {
+    const cache = asShared(new TTLCache())
+    await service('Users', cache).find(1)
+    const reloaded = service('Users', cache)
+    await reloaded.find(1)
+    expect(reloaded.find.getStats()).toMatchObject({ hits: 1, loads: 0 })
+  })
+
+  it.each(['their own caches', 'one cache'])('accepts a subclass that is declared again, with %s', async (caches) => {
+    const declare = run<any>(
+      `class Repo { @withCache((self) => self.cache, shared) async find(id) { return this.row } }
+       return (cache, row) => new (class Stub extends Repo { cache = cache; row = row })()`,
+      { ...decorators, shared },
+    )
+    const common = asShared(new TTLCache())
+    for (const row of ['first', 'second', 'third']) {
+      const stub = declare(caches === 'one cache' ? common : asShared(new TTLCache()), row)
+      expect([await stub.find(1), await stub.find(1)]).toEqual([row, row])
+    }
   })
 })

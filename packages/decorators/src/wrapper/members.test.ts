@@ -89,7 +89,8 @@ describeConventions(({ run, isLegacy }) => {
     )
     const [one, two] = [1, 2].map(() => new ({ User: class User extends Repo {} }).User())
     expect(await one!.find!(7)).toBe(7)
-    await expect(two!.find!(7)).rejects.toThrow(/two classes named 'User'/)
+    expect(await two!.find!(7)).toBe(7)
+    await expect(one!.find!(7)).rejects.toThrow(/two classes named 'User'/)
   })
 
   it("caches an override's result, but not the result of its super call", async () => {

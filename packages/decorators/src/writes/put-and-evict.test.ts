@@ -209,7 +209,7 @@ describe('cachePut in the namespace of a withCache function', () => {
 
 describe.each(['staleWhileRevalidate', 'staleIfError'])('cachePut preserves the %s window', (name) => {
   const window = { [name]: 60 }
-  const down = (): Promise<User> => Promise.reject(new Error('down'))
+  const down = (_id: unknown): Promise<User> => Promise.reject(new Error('down'))
 
   it.each(['reader', 'cache'])('configured on the %s', async (owner) => {
     cache = new TTLCache<User>({ clock, loading: owner === 'cache' ? window : {} })

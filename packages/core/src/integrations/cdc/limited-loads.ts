@@ -5,11 +5,10 @@
 
 import type { Load, LoadContext } from '../../api/options.js'
 import { type ScopedNamespace, type ScopedRun, scopes, withinThisLoad } from '../../async/scope.js'
-import type { LiveEntry, Probe } from '../../loading/load-target.js'
+import type { CacheNamespace, LiveEntry } from '../../loading/load-target.js'
 import { matchesFingerprint } from '../../loading/options/rules.js'
 import type { LoadRequest } from '../../loading/run.js'
 import { probeOf } from '../../local/internal-access.js'
-import type { LocalEntries } from '../../local/local-entries.js'
 import { parseStored } from '../../options/schema.js'
 import type { LoadLimit, Slot } from './load-limit.js'
 
@@ -102,8 +101,7 @@ async function servableEntry<T>(
   const isWithheld = (tags: readonly string[] | undefined): boolean => scopes.lag?.ageOf(namespace, tags) !== undefined
   if (stale === undefined || isWithheld(options.tags)) return undefined
   try {
-    const probe = 'liveEntry' in namespace ? (namespace as unknown as Probe<T>) : probeOf(namespace as LocalEntries<T>)
-    const entry = await probe.liveEntry(key)
+    const entry = await probeOf(namespace as CacheNamespace<T>).liveEntry(key)
     if (entry === undefined || isWithheld(entry.tags) || !matchesFingerprint(options, entry.fingerprint))
       return undefined
     return options.schema && (await parseStored(options.schema, entry.value)) === undefined ? undefined : entry
