@@ -6,7 +6,6 @@
 import { CacheError } from '@mtaio/exceptions'
 import { INVALIDATION_TTL } from '../../../packages/distributed/src/redis/format/marker.js'
 import { MAX_LEAD } from '../../../packages/distributed/src/redis/per-server/clock/cluster-clock.js'
-import { Placement } from '../../../packages/distributed/src/redis/replicas/placement.js'
 import { MAX_STALENESS } from '../../../packages/distributed/src/store/cache-store.js'
 import { COUNTER, KEYS } from '../calls/keys.js'
 import type { Member } from '../deployments/deployment.js'
@@ -167,30 +166,30 @@ export class DaysRun implements Run {
 
   async #resize({ list, jobs, isRolledBack }: Resize): Promise<void> {
     const oldList = this.#list
-    const before = new Placement(this.#listedIds)
-    this.#list = list
-    const after = new Placement(this.#listedIds)
-    this.trace?.note(`the list becomes ${after.ids.join(' ')}`)
-    // Without replication, a removed server's entries are lost. A job with the old list removes an added server again.
-    const mayMove = (key: string): boolean => before.order(key)[0] !== after.order(key)[0]
+    const wholeList = [...new Set([...oldList, ...list])]
+    const removedFor = (kept: readonly number[]): string[] =>
+      this.#idsOf(wholeList.filter((each) => !kept.includes(each)))
+    this.trace?.note(`the list becomes ${this.#idsOf(list).join(' ')}`)
     this.#isDeploying = true
+    const operator = this.#start(wholeList)
+    // Jobs with the old list can keep this script from adding a server.
+    this.deployment.repair(operator, removedFor(list)).catch(() => undefined)
     for (const { hasNewList, job, pause } of jobs) {
       this.#list = hasNewList ? list : oldList
-      this.trace?.note(`a job starts with ${this.#listedIds.join(' ')}`)
-      if (this.#copies === 1) this.#ledger.mayLose(mayMove)
+      this.trace?.note(`a job starts with ${this.#idsOf(this.#list).join(' ')}`)
       await this.#visit(job)
       await this.#sleep(pause)
     }
-    if (this.#copies === 1) this.#ledger.mayLose(mayMove)
+    await this.#exit(operator, 'dies')
     this.#list = isRolledBack ? oldList : list
-    await this.#runRepairScript()
+    await this.#runRepairScript(wholeList, removedFor(this.#list))
     this.#isDeploying = false
     this.#expectAllCopies()
   }
 
-  get #listedIds(): string[] {
+  #idsOf(list: readonly number[]): string[] {
     const { deployment } = this
-    return deployment instanceof Servers ? this.#list.map((number) => deployment.nodes[number]!.id) : []
+    return deployment instanceof Servers ? list.map((number) => deployment.nodes[number]!.id) : []
   }
 
   /** Maps a failure, which was generated for the initial servers, to the current server list. */
@@ -267,15 +266,15 @@ export class DaysRun implements Run {
     }
   }
 
-  async #runRepairScript(): Promise<void> {
-    const script = this.#start()
-    await this.#repair(script)
+  async #runRepairScript(list = this.#list, removed: readonly string[] = []): Promise<void> {
+    const script = this.#start(list)
+    await this.#repair(script, removed)
     await this.#exit(script, 'dies')
   }
 
-  async #repair(member: Member): Promise<void> {
+  async #repair(member: Member, removed: readonly string[] = []): Promise<void> {
     this.trace?.note(`${member.name} repairs`)
-    await this.deployment.repair(member).catch((error: unknown) => {
+    await this.deployment.repair(member, removed).catch((error: unknown) => {
       this.violations.push(broken('convergence', `repair() failed after all faults had ended: ${error}`))
     })
   }
@@ -295,8 +294,8 @@ export class DaysRun implements Run {
     if (end !== 'stays') await this.#exit(member, end)
   }
 
-  #start(): Member {
-    const member = this.deployment.start(`c${this.#started.length + 1}`, this.scenario.settings, this.#listedIds)
+  #start(list = this.#list): Member {
+    const member = this.deployment.start(`c${this.#started.length + 1}`, this.scenario.settings, this.#idsOf(list))
     this.#started.push(member)
     return member
   }

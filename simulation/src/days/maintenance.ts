@@ -16,7 +16,10 @@ export interface Restart {
   readonly resync: 'a script repairs' | 'the application runs' | 'the application starts'
 }
 
-/** A deploy changes the server list. Jobs with both lists run, and then a script with the final list calls `repair()`. */
+/**
+ * An operator changes the server list while jobs with both lists run. That script is interrupted after the last job, and
+ * another one then switches to the final list.
+ */
 export interface Resize {
   /** The indexes of the servers in the new list. */
   readonly list: readonly number[]

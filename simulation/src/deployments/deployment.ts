@@ -58,8 +58,8 @@ export interface Deployment {
   drawFaults(clients: number, span: number, namespaces: readonly string[], turnTimes?: readonly number[]): Fault[]
   /** Ends all faults. */
   heal(): void
-  /** Repairs the replicas, as an operator would after the failures. */
-  repair(member: Member): Promise<unknown>
+  /** Repairs the replicas, as an operator would after the failures. It first removes the servers with the given IDs. */
+  repair(member: Member, removed?: readonly string[]): Promise<unknown>
   /** Releases real resources, such as files and timers. */
   end(): void
 }

@@ -135,6 +135,7 @@ it('keys() rejects if the reachable servers may be missing entries', () =>
   inVirtualTime({ servers: 3 }, async (testbed) => {
     const settings: Settings = { ...STRICT, replicationFactor: 3, readQuorum: 2 }
     const [writer, reader] = [testbed.client('writer', settings), testbed.client('reader', settings)]
+    await Promise.all([writer.cache.start(), reader.cache.start()])
     testbed.node('n1:1').goDown()
     await writer.cache.set('a', '1')
     for (const id of ['n2:1', 'n3:1']) testbed.node(id).goDown()

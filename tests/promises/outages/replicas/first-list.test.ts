@@ -1,5 +1,7 @@
 /** Which servers a cache without a stored list is taken to have used. A wrong guess hides entries, or discards them. */
-import { expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
+import { allowUnconfirmed } from '#kit/clients/unconfirmed.js'
+import { delayCommands } from '#kit/simulated/commands.js'
 import { recordEvents } from '#kit/simulated/events.js'
 import { entriesOn, manyEntries } from '#kit/simulated/standalone.js'
 import { inVirtualTime, type Testbed } from '#kit/simulated/virtual-time.js'
@@ -29,6 +31,97 @@ it.each([
       await repair(client.set)
       expect([client.set.all.length, await sessionsOf(client).getMany(SESSIONS.keys())]).toEqual([2, SESSIONS])
     }),
+)
+
+describe.each([1, 2])(
+  'a list of two servers with a replicationFactor of %i, whose first is down',
+  (replicationFactor) => {
+    const open = (testbed: Testbed) => testbed.client('new', { replicationFactor })
+
+    /** Handles a request in each of `seconds`, and returns how many of them stored their session. */
+    async function serve(testbed: Testbed, seconds: number, running?: ReturnType<typeof open>): Promise<number> {
+      let logins = 0
+      for (const end = testbed.time.now + seconds * 1000; testbed.time.now < end; await testbed.sleep(1000)) {
+        const client = running ?? open(testbed)
+        const login = sessionsOf(client)
+          .set('visitor', 'value')
+          .then(() => logins++)
+        const others = [
+          client.cache.set('row', 'value'),
+          client.cache.deleteByTag('rows'),
+          sessionsOf(client).delete('other'),
+        ]
+        await Promise.allSettled([login.catch(allowUnconfirmed), ...others])
+        if (running !== undefined) continue
+        await client.cache.close()
+        client.process.die()
+      }
+      return logins
+    }
+
+    describe.each(['keep running', 'live for one request'])('with processes that %s', (life) => {
+      it.each([
+        [5, 0],
+        [28, 200],
+      ])('keeps the sessions of that server if it restarts within %i s, after %i idle seconds', (outage, idle) =>
+        inVirtualTime({ servers: 2 }, async (testbed) => {
+          const only = testbed.node('n1:1')
+          const old = testbed.client('old', SHARDED, { nodes: [only.id] })
+          await sessionsOf(old).setMany(SESSIONS)
+          await old.cache.close()
+          await testbed.sleep(idle * 1000)
+          only.takeSnapshot()
+          only.goDown()
+
+          const running = life === 'keep running' ? open(testbed) : undefined
+          expect(await serve(testbed, outage, running)).toBe(0)
+          only.restartFromSnapshot()
+          only.comeBack()
+          expect(await serve(testbed, 10, running)).toBeGreaterThan(5)
+          const client = running ?? open(testbed)
+          expect(await sessionsOf(client).getMany(SESSIONS.keys())).toEqual(SESSIONS)
+          await repair(client.set)
+          expect([client.set.all.length, await sessionsOf(client).getMany(SESSIONS.keys())]).toEqual([2, SESSIONS])
+        }),
+      )
+
+      it('starts an empty cache without that server once the wait is over', () =>
+        inVirtualTime({ servers: 2 }, async (testbed) => {
+          testbed.node('n1:1').goDown()
+          const running = life === 'keep running' ? open(testbed) : undefined
+          expect(await serve(testbed, 29, running)).toBe(0)
+          await serve(testbed, 5, running)
+          expect(await serve(testbed, 3, running)).toBeGreaterThan(0)
+        }))
+    })
+
+    it('lets getOrSet load and repair() reject during the wait, and start() outlast it', () =>
+      inVirtualTime({ servers: 2 }, async (testbed) => {
+        testbed.node('n1:1').goDown()
+        const { cache, set } = open(testbed)
+        expect(await cache.getOrSet('row', () => 'loaded')).toBe('loaded')
+        await expect(repair(set)).rejects.toThrow(/could not finish.* n1:1, which may hold its entries/)
+        await cache.start()
+        await cache.set('row', 'stored')
+        expect(await cache.get('row')).toBe('stored')
+      }))
+
+    it('keeps the sessions of that server if the next process comes an hour later, and finds it slow', () =>
+      inVirtualTime({ servers: 2 }, async (testbed) => {
+        const only = testbed.node('n1:1')
+        const old = testbed.client('old', SHARDED, { nodes: [only.id] })
+        await sessionsOf(old).setMany(SESSIONS)
+        await old.cache.close()
+        only.goDown()
+        await serve(testbed, 1)
+        only.comeBack()
+        await testbed.sleep(3_600_000)
+        delayCommands(only, /^(TIME|MGET)/, 150)
+        const client = open(testbed)
+        await client.cache.start()
+        expect([client.set.all.length, await sessionsOf(client).getMany(SESSIONS.keys())]).toEqual([1, SESSIONS])
+      }))
+  },
 )
 
 it.each(['is up', 'is down at first', 'has only the backup of its marker'])(

@@ -3,11 +3,9 @@
  * reappears.
  */
 
-import { setTimeout } from 'node:timers/promises'
 import { ManualClock } from '@mtaio/core/testing'
 import { describe, expect, it, vi } from 'vitest'
 import { logCommands } from '#kit/clients/command-log.js'
-import { DeployTraffic } from '#kit/clients/deploy-traffic.js'
 import { FaultProxy } from '#kit/faults/fault-proxy.js'
 import {
   closeAfterTest,
@@ -216,39 +214,6 @@ describe.runIf(requireRedis())('mtaio doctor', () => {
 })
 
 describe.runIf(requireRedis())('changing the server list', () => {
-  it.each([
-    ['adding', [0, 1], [0, 1, 2]],
-    ['removing', [0, 1, 2], [0, 1]],
-  ])(
-    "keeps its promises while following the manual's steps for %s a server",
-    { timeout: 240_000 },
-    async (_, from, to) => {
-      const servers = await startServers(3)
-      const [before, after] = [from, to].map((list) => list.map((index) => servers[index]!))
-      const traffic = new DeployTraffic()
-      const [old, updated] = [open(before!), open(after!)]
-      await traffic.begin(old)
-      let clients = [old, updated]
-      let isOver = false
-      const keepCalling = async (): Promise<void> => {
-        for (; !isOver; await setTimeout(200)) await traffic.round(clients)
-      }
-      const deploy = async (): Promise<void> => {
-        await updated.start()
-        await vi.waitUntil(() => traffic.rounds > 20, SOON)
-        clients = [updated, open(after!)]
-        await job(after!, repair)
-      }
-      await Promise.all([keepCalling(), deploy().finally(() => (isOver = true))])
-      await Promise.all([old, ...clients].map((cache) => cache.close()))
-      await passMinutes(servers)
-      await Promise.all(
-        servers.filter((server) => server === servers[0] || !after!.includes(server)).map(({ stop }) => stop()),
-      )
-      await job(after!, (cache) => traffic.end(cache))
-    },
-  )
-
   it('places keys alike in a client that knows the servers by other addresses, and reports that', async () => {
     const servers = await startServers(3)
     await job(servers, (cache) => fill(cache).then(() => repair(cache)))

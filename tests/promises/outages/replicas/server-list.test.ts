@@ -1,4 +1,6 @@
-/** While a deploy changes the server list, no read is stale, each race has one winner, and no session is lost. */
+/**
+ * The server list only changes on request. Meanwhile, no read is stale, each race has one winner, and no session is lost.
+ */
 import { CacheConnectionError } from '@mtaio/exceptions'
 import { describe, expect, it, vi } from 'vitest'
 import { type DeployClient, DeployTraffic } from '#kit/clients/deploy-traffic.js'
@@ -9,7 +11,7 @@ import { ALL_BYSTANDERS, countBystanders } from '#kit/simulated/bystanders.js'
 import { delayCommands, interceptCommands, recordCommands, rejectCommands } from '#kit/simulated/commands.js'
 import { recordEvents } from '#kit/simulated/events.js'
 import { entriesOn, manyEntries, notesOn, onStandalone, recordOn } from '#kit/simulated/standalone.js'
-import { inVirtualTime, type Testbed } from '#kit/simulated/virtual-time.js'
+import { inVirtualTime, type SimulatedNode, type Testbed } from '#kit/simulated/virtual-time.js'
 import { isSameList } from '../../../../packages/distributed/src/redis/format/server-list.js'
 import { repair } from '../../../../packages/distributed/src/redis/replicas/repair/repair.js'
 
@@ -25,44 +27,88 @@ function start(testbed: Testbed, list: List) {
   return { ...client, usedIds: () => client.set.all.map(({ id }) => id) }
 }
 
+/** Starts a process that has the servers in `whole`, and asks for those in `kept`, like `mtaio repair --remove`. */
+function startRemoving(
+  testbed: Testbed,
+  whole: readonly string[],
+  kept: readonly string[],
+  replicationFactor?: number,
+) {
+  const client = testbed.client('operator', replicationFactor ? { replicationFactor } : {}, { nodes: whole })
+  for (const id of whole) if (!kept.includes(id)) client.set.removeNode(id)
+  return client
+}
+
+/** Switches to a list in a process that then exits. */
+async function switchTo(testbed: Testbed, whole: List, kept: List = whole): Promise<void> {
+  const { set, process } = startRemoving(testbed, idsOf(whole), idsOf(kept), kept[1])
+  await repair(set)
+  process.die()
+}
+
+/** Removes a server from a cache that uses all servers, and closes before the resync. */
+async function removeWithoutResync(testbed: Testbed, removed: SimulatedNode): Promise<void> {
+  const whole = testbed.nodes.map(({ id }) => id)
+  const { cache, set } = startRemoving(
+    testbed,
+    whole,
+    whole.filter((id) => id !== removed.id),
+  )
+  await cache.start()
+  while (set.lists.stored!.list.ids.includes(removed.id)) {
+    set.lists.refresh()
+    set.lists.follow()
+    await testbed.sleep(200)
+  }
+  await cache.close()
+}
+
 async function runFor(testbed: Testbed, traffic: DeployTraffic, caches: DeployClient[], seconds: number, pause = 900) {
   for (const end = testbed.time.now + seconds * 1000; testbed.time.now < end; await testbed.sleep(pause))
     await traffic.round(caches)
 }
 
-describe.each<[string, List, List]>([
+describe.each<[string, before: List, whole: List, after?: List]>([
   ['adds a server', ['12'], ['123']],
   ['adds two servers', ['12'], ['1234']],
   ['adds a second server', ['1'], ['12']],
   ['adds a second server without replication', ['1'], ['12', 1]],
   ['adds a server without replication', ['12', 1], ['123', 1]],
-  ['removes a server', ['123'], ['12']],
-  ['removes one of two servers', ['12'], ['2']],
-  ['replaces a server', ['123'], ['124']],
-  ['replaces one of two servers', ['12'], ['13']],
+  ['removes a server', ['123'], ['123'], ['12']],
+  ['removes two servers', ['1234'], ['1234'], ['12']],
+  ['removes one of two servers', ['12'], ['12'], ['2']],
+  ['removes a server without replication', ['123', 1], ['123', 1], ['12', 1]],
+  ['replaces a server', ['123'], ['1234'], ['124']],
+  ['replaces one of two servers', ['12'], ['123'], ['13']],
   ['raises the replication factor', ['123', 1], ['123', 2]],
   ['lowers the replication factor', ['123', 3], ['123', 2]],
-])('a deploy that %s', (_, before, after) => {
-  it('keeps its promises while both lists are in use, and then switches by itself', () =>
+])('an operator who %s', (_, before, whole, after = whole) => {
+  it('changes nothing by deploying, and keeps all promises while repair() switches the list', () =>
     inVirtualTime({ servers: 4 }, async (testbed) => {
       const traffic = new DeployTraffic()
       const old = start(testbed, before)
       await traffic.begin(old.cache)
-      const fleet = [start(testbed, after), start(testbed, after)]
+      const listBefore = old.set.lists.wanted
+      const fleet = [start(testbed, whole), start(testbed, whole)]
       const caches = fleet.map(({ cache }) => cache)
       await runFor(testbed, traffic, [old.cache, ...caches], 10, 300)
       await runFor(testbed, traffic, [old.cache, ...caches], 120, 8000)
       await old.cache.close()
-      const isOver = (): boolean => {
-        const { set, usedIds } = fleet[0]!
-        const hasFactor = set.deps.quorums.replicationFactor === set.wantedFactor
-        return hasFactor && usedIds().join() === idsOf(after).join() && set.notes.restarts.length === 0
-      }
-      for (let seconds = 0; seconds < 150 && !isOver(); seconds += 3) await runFor(testbed, traffic, caches, 3, 2900)
-      expect(isOver()).toBe(true)
-      await runFor(testbed, traffic, caches, 3)
+      await runFor(testbed, traffic, caches, 120, 8000)
+      const { set, usedIds } = fleet[0]!
+      expect(set.lists.stored!.list).toEqual(listBefore)
+
+      let isOver = false
+      const switching = switchTo(testbed, whole, after).finally(() => (isOver = true))
+      while (!isOver) await runFor(testbed, traffic, caches, 1, 700)
+      await switching
+      // Processes that still have a removed server don't bring it back.
+      await runFor(testbed, traffic, caches, 120, 8000)
+      const final = start(testbed, after)
+      expect([usedIds(), set.deps.quorums.replicationFactor]).toEqual([idsOf(after), final.set.wantedFactor])
+      expect(traffic.rejections).toBe(0)
       await testbed.sleep(600_000)
-      await traffic.end(start(testbed, after).cache)
+      await traffic.end(final.cache)
     }))
 })
 
@@ -113,6 +159,15 @@ it.each<[string, List, List]>([
     }
     await job(before, (cache) => traffic.begin(cache))
     for (const list of [after, before]) {
+      // Each of these processes only makes the request. The next one finds the step due, and completes it.
+      for (let requests = 0; requests < 2; requests++) {
+        const { cache, set, process } = startRemoving(testbed, idsOf(['123']), idsOf(list))
+        set.lists.requestChange()
+        await cache.start()
+        await testbed.sleep(50)
+        process.die()
+        await testbed.sleep(400_000)
+      }
       for (let jobs = 0; jobs < 5; jobs++) await job(list, (cache) => traffic.round([cache]))
       expect(await job(list, (cache) => traffic.end(cache))).toEqual(idsOf(list))
     }
@@ -120,11 +175,9 @@ it.each<[string, List, List]>([
 )
 
 it('a server that restarted while it was the only one keeps its entries when it gets a replica again', () =>
-  onStandalone({ servers: 2 }, async ({ testbed, cache, first, open, repair }) => {
+  onStandalone({ servers: 2 }, async ({ testbed, cache, first, second, open, repair }) => {
     await cache.close()
-    const alone = testbed.client('alone', {}, { nodes: [first.id] }).cache
-    await alone.start()
-    await alone.close()
+    await removeWithoutResync(testbed, second)
     first.takeSnapshot()
     first.restartFromSnapshot()
     await repair()
@@ -132,27 +185,78 @@ it('a server that restarted while it was the only one keeps its entries when it 
     expect(await open().get('key')).toBe('old')
   }))
 
-it('start() waits for the removal of a server that the client lacks, while other calls reject', () =>
-  onStandalone({ servers: 3 }, async ({ testbed, client }) => {
-    const { cache } = start(testbed, ['12'])
-    const { codes } = recordEvents(cache)
-    await expect(cache.get('key')).rejects.toMatchObject({ code: 'UNCONFIRMED' })
-    expect(await cache.getOrSet('key', () => 'loaded')).toBe('loaded')
-    await cache.start()
-    await cache.set('key', 'new')
-    expect([await client.cache.get('key'), codes[0]]).toEqual(['new', 'OTHER_NODES'])
-  }))
+describe('a client that lacks a listed server', () => {
+  it.each<[string, List, List]>([
+    ['one of two servers', ['12'], ['1']],
+    ['two of three servers', ['123'], ['12']],
+    ['one of three servers', ['123'], ['1']],
+    ['two of three shards', ['123', 1], ['12', 1]],
+    ['a new server instead', ['12'], ['13']],
+  ])('is refused, and changes nothing, if it has %s', (_, whole, short) =>
+    inVirtualTime({ servers: 3 }, async (testbed) => {
+      const entries = manyEntries(30)
+      const application = start(testbed, whole).cache
+      await application.setMany(entries, { tags: ['tag'] })
+      await application.close()
+      const listsOn = () => idsOf(whole).map((id) => testbed.node(id).engine.peek('mtaio#//{notes}servers'))
+      const before = listsOn()
 
-it('a client that lacks all the replicas of some keys is refused, and changes nothing', () =>
-  onStandalone({ servers: 3 }, async ({ testbed, client, keepBusy }) => {
-    const { cache } = start(testbed, ['1'])
-    await expect(cache.start()).rejects.toMatchObject({ name: 'CacheConfigError', code: 'OTHER_NODES' })
-    await Promise.all([keepBusy(cache, 10_000), keepBusy(client.cache, 10_000)])
-    expect(client.set.all).toHaveLength(3)
-  }))
+      const { cache, set } = start(testbed, short)
+      const calls = [
+        () => cache.start(),
+        () => cache.get('entry 0'),
+        () => cache.set('entry 1', 'stray'),
+        () => cache.delete('entry 2'),
+        () => cache.deleteByTag('tag'),
+        () => cache.deleteByPrefix('entry'),
+        () => cache.clear(),
+        () => repair(set),
+      ]
+      const refusal = { name: 'CacheConfigError', code: 'OTHER_NODES', message: expect.stringContaining('--remove') }
+      for (const call of calls) {
+        await expect(call()).rejects.toMatchObject(refusal)
+        await testbed.sleep(20_000)
+      }
+      await cache.close()
+      expect([listsOn(), await start(testbed, whole).cache.getMany(entries.keys())]).toEqual([before, entries])
+    }),
+  )
+
+  it('is refused even if one of its own servers is down', () =>
+    onStandalone({ servers: 3 }, async ({ testbed }) => {
+      testbed.node('n2:1').goDown()
+      await expect(start(testbed, ['12']).cache.get('key')).rejects.toMatchObject({ code: 'OTHER_NODES' })
+    }))
+
+  it.each([2, 3])('recovers without a restart once that one of %i servers is removed', (servers) =>
+    onStandalone({ servers }, async ({ testbed, cache: application }) => {
+      await application.close()
+      const whole: List = ['123'.slice(0, servers)]
+      const short: List = [whole[0].slice(0, -1)]
+      const { cache } = start(testbed, short)
+      await expect(cache.get('key')).rejects.toMatchObject({ code: 'OTHER_NODES' })
+      await switchTo(testbed, whole, short)
+      expect(await cache.get('key')).toBe('old')
+    }),
+  )
+
+  it('waits in start() for a removal that was announced by a process that has exited', () =>
+    onStandalone({ servers: 3 }, async ({ testbed, client }) => {
+      const operator = startRemoving(testbed, idsOf(['123']), idsOf(['12']))
+      await operator.cache.start()
+      await testbed.sleep(500)
+      operator.process.die()
+      const { cache } = start(testbed, ['12'])
+      await expect(cache.get('key')).rejects.toMatchObject({ code: 'UNCONFIRMED' })
+      expect(await cache.getOrSet('key', () => 'loaded')).toBe('loaded')
+      await cache.start()
+      await cache.set('key', 'new')
+      expect(await client.cache.get('key')).toBe('new')
+    }))
+})
 
 it("a server isn't removed while the remaining one has missed a delete", () =>
-  onStandalone({ servers: 2 }, async ({ testbed, cache, first, open, keepBusy }) => {
+  onStandalone({ servers: 2 }, async ({ testbed, cache, first, second, open, keepBusy }) => {
     first.goDown()
     await cache.delete('key')
     await cache.close()
@@ -160,7 +264,7 @@ it("a server isn't removed while the remaining one has missed a delete", () =>
     await testbed.sleep(600_000)
     await keepBusy(open(), 10)
     const alone = testbed.client('alone', {}, { nodes: [first.id] }).cache
-    await Promise.all([alone.start(), keepBusy(open(), 10_000)])
+    await removeWithoutResync(testbed, second)
     expect([await alone.get('key'), notesOn(first)]).toEqual([undefined, []])
     await keepBusy(alone, 100)
   }))
@@ -181,6 +285,7 @@ it("adding a server waits while another has missed deletes, and doesn't revive t
     const { cache, set, usedIds } = start(testbed, ['123'])
     const expected = new Map([...entries].map(([key, value]) => [key, deleted.includes(key) ? undefined : value]))
     for (const id of idsOf(['12'])) rejectCommands(testbed.node(id), /^SCAN/, 'ERR try later')
+    set.lists.requestChange()
     for (let seconds = 0; seconds < 60; seconds += 2) await Promise.all([cache.get('absent'), testbed.sleep(2000)])
     expect(usedIds()).toEqual(idsOf(['12']))
     testbed.endFailures()
@@ -197,24 +302,26 @@ describe('a removal while a remaining server awaits a resync', () => {
       first.restartEmpty()
       await keepBusy(cache, 3000)
       if (state === 'has exited') await cache.close()
-      const next = testbed.client('next', {}, { nodes: [first.id, second.id] }).cache
+      const { cache: next, set } = startRemoving(testbed, [first.id, second.id, third.id], [first.id, second.id])
       const { codes } = recordEvents(next)
-      await Promise.all([next.start(), state === 'is running' && keepBusy(cache, 45_000)])
-      await keepBusy(next, 5000)
+      await Promise.all([repair(set), state === 'is running' && keepBusy(cache, 45_000)])
       expect([await next.get('key'), notesOn(first), notesOn(second)]).toEqual(['old', [], []])
       expect(codes).toContain('DISCARDED')
     }),
   )
 
   it('keeps waiting while another client reaches the server', () =>
-    onStandalone({ servers: 3 }, async ({ testbed, client, cache, first, second, keepBusy }) => {
+    onStandalone({ servers: 3 }, async ({ testbed, client, cache, first, second, third, keepBusy }) => {
       first.goDown()
       await cache.set('key', 'new')
-      const next = testbed.client('next', {}, { nodes: [first.id, second.id] }).cache
+      const next = startRemoving(testbed, [first.id, second.id, third.id], [first.id, second.id]).cache
+      testbed.network.cut('operator', third.id, 'both')
+      const { codes } = recordEvents(next)
       await Promise.all([keepBusy(next, 40_000), keepBusy(cache, 40_000)])
       first.restartEmpty()
       first.comeBack()
-      await Promise.all([next.start(), keepBusy(cache, 20_000)])
+      await Promise.all([keepBusy(next, 20_000), keepBusy(cache, 20_000)])
+      expect(codes).not.toContain('DISCARDED')
       expect([await next.get('key'), client.set.all.length]).toEqual(['new', 2])
       await cache.close()
     }))
@@ -227,9 +334,7 @@ describe('a removal while a remaining server awaits a resync', () => {
       await cache.close()
       first.comeBack()
       const open = (name: string) => testbed.client(name, {}, { nodes: [first.id, second.id] }).cache
-      const remover = open('remover')
-      await remover.start()
-      await remover.close()
+      await removeWithoutResync(testbed, third)
       second.goDown()
       expect(await open('reader').get('key')).toBeUndefined()
       second.comeBack()
@@ -249,22 +354,24 @@ describe('a removal while a remaining server awaits a resync', () => {
       await witness.set('{key}later', 'kept')
       await witness.close()
       const nodes = testbed.nodes.filter((node) => node !== second).map(({ id }) => id)
+      await removeWithoutResync(testbed, second)
       const next = testbed.client('next', {}, { nodes }).cache
-      await next.start()
       expect([await next.get('key'), await next.get('{key}later')]).toEqual([undefined, 'kept'])
     }),
   )
 })
 
-it("a replaced server is removed even if its successor isn't up yet", () =>
+it("a dead server is removed even if its successor isn't up yet", () =>
   inVirtualTime({ servers: 3 }, async (testbed) => {
     const old = start(testbed, ['12']).cache
     await old.set('key', 'old')
     await old.close()
     testbed.node('n3:1').goDown()
-    const { cache, usedIds } = start(testbed, ['13'])
-    await cache.start()
-    expect([await cache.get('key'), usedIds()]).toEqual(['old', ['n1:1']])
+    testbed.node('n2:1').goDown()
+    const { cache, set } = startRemoving(testbed, idsOf(['123']), idsOf(['13']))
+    for (let seconds = 0; seconds < 50; seconds++)
+      await Promise.all([cache.get('absent').catch(allowUnconfirmed), testbed.sleep(1000)])
+    expect([await cache.get('key'), set.all.map(({ id }) => id)]).toEqual(['old', ['n1:1']])
   }))
 
 it("a cache's first client stores its list, even if it closes at once", () =>
@@ -364,6 +471,28 @@ describe('repair()', () => {
     }),
   )
 
+  it('keeps two copies if one of two servers is removed before its successor is added', () =>
+    inVirtualTime({ servers: 3 }, async (testbed) => {
+      const { cache, set } = start(testbed, ['12'])
+      await cache.setMany(manyEntries(30))
+      set.removeNode('n2:1')
+      await repair(set)
+      set.addNode({ id: 'n3:1', host: 'n3', port: 1 })
+      await repair(set)
+      expect(idsOf(['13']).map((id) => entriesOn(testbed.node(id)).length)).toEqual([30, 30])
+    }))
+
+  it.each(['has resolved', 'was aborted'])("doesn't let its process change the list after it %s", (end) =>
+    inVirtualTime({ servers: 3 }, async (testbed) => {
+      await start(testbed, ['12']).cache.setMany(manyEntries(30))
+      const { cache, set, usedIds } = start(testbed, ['123'])
+      if (end === 'was aborted') await expect(repair(set, AbortSignal.abort())).rejects.toThrow('aborted')
+      else await repair(set).then(() => switchTo(testbed, ['123'], ['12']))
+      for (let seconds = 0; seconds < 120; seconds += 2) await Promise.all([cache.get('absent'), testbed.sleep(2000)])
+      expect(usedIds()).toEqual(idsOf(['12']))
+    }),
+  )
+
   it('restores the second copies after a dead server is removed', () =>
     onStandalone({ servers: 3, losesBystanders: 'they are counted here' }, async (setup) => {
       const { client, first, third, openOnly } = setup
@@ -373,18 +502,17 @@ describe('repair()', () => {
       expect([recordOn(third), await countBystanders(openOnly(third))]).toEqual(['old', ALL_BYSTANDERS])
     }))
 
-  it('waits for a step that was announced before a rollback, so that later processes need not', () =>
+  it('rolls back an addition whose step was announced by a process that has exited', () =>
     onStandalone({ servers: 3, losesBystanders: 'they are counted here' }, async ({ testbed, cache, keepBusy }) => {
       await cache.close()
-      await repair(start(testbed, ['12']).set)
+      await switchTo(testbed, ['123'], ['12'])
       const deployed = start(testbed, ['123'])
+      deployed.set.lists.requestChange()
       while (deployed.set.lists.stored?.next === undefined) await keepBusy(deployed.cache, 500)
       await keepBusy(deployed.cache, 500)
       deployed.process.die()
 
-      const operator = start(testbed, ['12'])
-      await repair(operator.set)
-      operator.process.die()
+      await switchTo(testbed, ['123'], ['12'])
       testbed.node('n3:1').goDown()
       await testbed.sleep(600_000)
       expect(await countBystanders(start(testbed, ['12']).cache)).toEqual(ALL_BYSTANDERS)
@@ -400,6 +528,7 @@ describe('repair()', () => {
         await old.close()
         const deployed = start(testbed, ['123', replicationFactor])
         const { lists } = deployed.set
+        lists.requestChange()
         // Block the last step's resync, which would remove the former servers' copies.
         while (!isSameList(lists.stored?.list, lists.wanted)) {
           if (isSameList(lists.stored?.next?.list, lists.wanted))
@@ -441,15 +570,15 @@ describe('repair()', () => {
     }))
 })
 
-it('addNode and removeNode reject a duplicate, an unknown server, and a list that would be too short', async () => {
+it('addNode and removeNode reject a duplicate, an unknown server, and the only server', async () => {
   const nodes = await startNodes(3)
-  const [used, , unused] = nodes.map(({ port }, i) => ({ id: `server${i}`, host: '127.0.0.1', port }))
+  const [used, other, unused] = nodes.map(({ port }, i) => ({ id: `server${i}`, host: '127.0.0.1', port }))
   const cache = openCacheWithFixedIds(nodes.slice(0, 2))
   expect(() => cache.addNode(used!)).toThrow('server0 is already a node')
   expect(() => cache.removeNode(unused!)).toThrow('server2 is not a node')
-  expect(() => cache.removeNode(used!)).toThrow('too few servers would remain for a replicationFactor of 2')
-  cache.addNode(unused!)
   cache.removeNode(used!)
+  expect(() => cache.removeNode(other!)).toThrow('server1 cannot be removed, because it is the only node')
+  cache.addNode(unused!)
   expect(cache.nodes).toEqual(['server1', 'server2'])
 })
 
