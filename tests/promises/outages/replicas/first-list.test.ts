@@ -148,6 +148,20 @@ it.each(['is up', 'is down at first', 'has only the backup of its marker'])(
     }),
 )
 
+it("a new cache's replica isn't taken for the only server if a removal has just reached it before the list", () =>
+  inVirtualTime({ servers: 2 }, async (testbed) => {
+    // Like a queued removal, this leaves a marker without a run ID, and no sign that the server is used alone.
+    const early = testbed.client('early', {}, { nodes: ['n1:1'] })
+    await early.cache.deleteByTag('tag')
+    await early.cache.close()
+    expect(testbed.node('n1:1').execute(['DEL', 'mtaio#//nodes'])).toBe(1)
+
+    const { cache } = testbed.client('next')
+    await cache.setMany(manyEntries(30))
+    await testbed.sleep(100)
+    expect(testbed.nodes.map((node) => entriesOn(node).length)).toEqual([30, 30])
+  }))
+
 it("a new cache's shard isn't taken for the only server if a write reaches it before the list", () =>
   inVirtualTime({ servers: 2 }, async (testbed) => {
     const early = testbed.client('early', SHARDED)

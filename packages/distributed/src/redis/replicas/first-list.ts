@@ -15,7 +15,7 @@ interface Servers {
   readonly time: ClusterClock
 }
 
-/** A new cache's first write can reach a shard before the list does, but not by this many ms. */
+/** A new cache's first write or queued removal can reach a server before the list does, but not by this many ms. */
 const FIRST_LIST_DELAY = 10_000
 
 export class FirstList {
@@ -64,9 +64,9 @@ export class FirstList {
     const { connected, wantedFactor, time } = this.replicas
     const pastUse = this.#pastUses.get(server)
     if (pastUse?.kind !== 'unreplicated') return pastUse?.kind === 'alone'
+    if (time.now() - pastUse.changedAt <= FIRST_LIST_DELAY) return false
     if (wantedFactor > 1) return true
     // It may be one of this client's shards, and the others' entries would be discarded when they're added.
-    const areOthersUnused = connected.every((each) => each === server || this.#pastUses.get(each)?.kind === 'unused')
-    return areOthersUnused && time.now() - pastUse.changedAt > FIRST_LIST_DELAY
+    return connected.every((each) => each === server || this.#pastUses.get(each)?.kind === 'unused')
   }
 }
