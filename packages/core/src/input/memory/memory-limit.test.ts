@@ -267,6 +267,22 @@ it.each([50, 5000])('counts the names of %i properties that are URLs, once per v
   expect(megabytesOf([createIndex(), createIndex()]) / (length * 0.002)).toSatisfy((ratio) => ratio > 1 && ratio < 1.2)
 })
 
+it('charges only the first key for property names that many entries share, whenever it is written', () => {
+  const { weigher } = memoryLimit('5mb')
+  const weigh = (key: string) => weigher({ id: 1, name: 'Ada', isActive: true }, key)
+  const [first, second] = [weigh('a'), weigh('b')]
+  expect(second).toBeLessThan(200)
+  expect(first - second).toBeGreaterThan(300)
+  expect([weigh('a'), weigh('c')]).toEqual([first, second])
+})
+
+it('charges again for property names that have not been used for a long time', () => {
+  const { weigher } = memoryLimit('1mb')
+  const first = weigher({ x7Kq: 1 }, 'a')
+  for (let id = 0; id < 2000; id++) weigher({ [`code${id}`]: 1 }, `key ${id}`)
+  expect(weigher({ x7Kq: 1 }, 'b')).toBe(first)
+})
+
 it('counts the text that matches were found in only once', () => {
   expect(megabytesOf([...`${'a'.repeat(20)}${text}`.matchAll(/a/g)])).toBeCloseTo(1, 1)
 })

@@ -1,6 +1,7 @@
 /** Limits a cache's memory by estimating the size of each entry. See `benchmarks/README.md` for measurements. */
 import { type Bytes, parseBytes } from '../amounts.js'
-import { sizeOfString } from './heap-layout.js'
+import { sizeOfString } from './leaf-size.js'
+import { Shapes } from './shapes.js'
 import { sizeOfValue } from './value-size.js'
 import { WEIGH_TAGS } from './weigher.js'
 
@@ -18,8 +19,10 @@ import { WEIGH_TAGS } from './weigher.js'
  * const users = new TTLCache<User>({ ...memoryLimit('64mb'), defaultTtl: '10m' })
  */
 export function memoryLimit(limit: Bytes): { maxWeight: number; weigher: (value: unknown, key: string) => number } {
-  const weigher = Object.assign((value: unknown, key: string) => sizeOf(key, value), { [WEIGH_TAGS]: sizeOfTags })
-  return { maxWeight: parseBytes(limit, 'memoryLimit'), weigher }
+  const maxWeight = parseBytes(limit, 'memoryLimit')
+  const shapes = new Shapes(maxWeight)
+  const weigher = (value: unknown, key: string): number => sizeOf(key, value, shapes)
+  return { maxWeight, weigher: Object.assign(weigher, { [WEIGH_TAGS]: sizeOfTags }) }
 }
 
 /** Bytes of overhead per entry: its metadata, and its records in the key index and the eviction policy. */
@@ -38,8 +41,8 @@ const DISTINCT_TAG = 40
  * Estimates an entry's size in bytes, as a positive integer. It calls getters only to recognize and measure types such
  * as `Blob`, but does trigger `Proxy` traps. Never throws.
  */
-export function sizeOf(key: string, value: unknown): number {
-  const total = Math.round(ENTRY + sizeOfString(key) + sizeOfValue(value))
+export function sizeOf(key: string, value: unknown, shapes = new Shapes(0)): number {
+  const total = Math.round(ENTRY + sizeOfString(key) + sizeOfValue(key, value, shapes))
   // The total may be nonsense, because a subclass can override `byteLength`.
   return total > ENTRY && total < 1e15 ? total : ENTRY
 }

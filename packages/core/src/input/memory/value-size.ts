@@ -2,7 +2,9 @@
  * Estimates a value's memory by visiting everything that it refers to, and counting each object once. Only very large
  * collections are sampled, because a sample can miss one large item, or multiply one that's shared.
  */
-import { layoutOf, type Measurement, sizeOfLeaf } from './heap-layout.js'
+import { layoutOf, type Measurement } from './heap-layout.js'
+import { sizeOfLeaf } from './leaf-size.js'
+import type { Shapes } from './shapes.js'
 import { isProgramWide } from './shared-state.js'
 
 /** The most children to measure in one object. Both are primes, so that a sample rarely lines up with a pattern. */
@@ -15,24 +17,38 @@ const MOST_OBJECTS = 1_000_000
 /** The bytes assumed for an object that can't be inspected, such as a revoked `Proxy`. */
 const UNKNOWN_OBJECT = 64
 
-/** Returns a value's estimated size in bytes. Never throws. */
-export function sizeOfValue(value: unknown): number {
+/** Returns the estimated size in bytes of the value for a cache key. Never throws. */
+export function sizeOfValue(key: string, value: unknown, shapes: Shapes): number {
   if (!isObject(value)) return sizeOfLeaf(value)
   // A class's internals usually hold its data, as in a DOM node. But in a value that leads to a connection, such as an
   // ORM's entity, they also lead to the whole ORM, so start over without them.
-  return new Walk({ skipsInternals: false }).measure(value) ?? new Walk({ skipsInternals: true }).measure(value)!
+  return (
+    new Walk(key, shapes, { skipsInternals: false }).measure(value) ??
+    new Walk(key, shapes, { skipsInternals: true }).measure(value)!
+  )
 }
 
 class Walk implements Measurement {
   readonly skipsInternals: boolean
   readonly countedText = new Set<string>()
+  readonly #countedShapes = new Set<string>()
   /** The objects found so far, and how many each one stands for: 1, unless a sample skipped others like it. */
   readonly #found = new Map<object, number>()
   /** The number of children read since the walk last reached an object for the second time. */
   #treeLength = 0
 
-  constructor({ skipsInternals }: { skipsInternals: boolean }) {
+  constructor(
+    private readonly key: string,
+    private readonly shapes: Shapes,
+    { skipsInternals }: { skipsInternals: boolean },
+  ) {
     this.skipsInternals = skipsInternals
+  }
+
+  paysFor(shape: string, bytes: number): boolean {
+    if (this.#countedShapes.has(shape)) return false
+    this.#countedShapes.add(shape)
+    return this.shapes.isPaidBy(this.key, shape, bytes)
   }
 
   /** Returns the size, or `undefined` if the walk includes internals and finds a program-wide object. */
