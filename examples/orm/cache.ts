@@ -13,6 +13,8 @@ export const cache = createCache(process.env.CACHE_URL, {
   maxBytes: process.env.CACHE_URL ? undefined : '64mb',
   // A page that is made of cached parts gets their tags.
   inheritTags: true,
+  // A cache outage must not fail a write that has committed. The cache retries the invalidation when it recovers.
+  resolveQueuedInvalidations: true,
   // Outside of this process values are bytes. These come back as instances, with their methods and `toJSON`.
   classes: {
     Product,

@@ -25,11 +25,6 @@ function tagsOf(product: Product): string[] {
   return [`product:${product.id}`, `seller:${product.seller.id}`]
 }
 
-/** A cache outage must not fail a write that has committed. The cache retries the invalidation when it recovers. */
-async function invalidate(tag: string): Promise<void> {
-  await cache.deleteByTag(tag).catch(console.error)
-}
-
 export function listProducts(): Promise<Product[]> {
   return cache.getOrSet('products', async ({ setTags }) => {
     const all = await products.find({ relations: { seller: true }, order: { id: 'ASC' } })
@@ -69,7 +64,7 @@ export async function addProduct(
   const seller = await sellers.findOneBy({ id: sellerId })
   if (seller === null) return undefined
   const { id } = await products.save(products.create({ ...fields, seller }))
-  await invalidate(CATALOG)
+  await cache.deleteByTag(CATALOG)
   return id
 }
 
@@ -82,19 +77,19 @@ export async function setPrice(
   manager: EntityManager = database.manager,
 ): Promise<boolean> {
   const { affected } = await manager.update(Product, id, { price })
-  await invalidate(`product:${id}`)
+  await cache.deleteByTag(`product:${id}`)
   return affected === 1
 }
 
 export async function removeProduct(id: number): Promise<boolean> {
   const { affected } = await products.delete(id)
-  await invalidate(`product:${id}`)
+  await cache.deleteByTag(`product:${id}`)
   return affected === 1
 }
 
 export async function renameSeller(id: number, name: string): Promise<boolean> {
   const { affected } = await sellers.update(id, { name })
-  await invalidate(`seller:${id}`)
+  await cache.deleteByTag(`seller:${id}`)
   return affected === 1
 }
 

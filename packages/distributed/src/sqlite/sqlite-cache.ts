@@ -4,6 +4,7 @@ import type { CheckedSharedOptions } from '../shared-cache/options.js'
 import { createRootDependencies, type SharedCacheDependencies } from '../shared-cache/shared-cache-impl.js'
 import { SharedCacheBase } from '../shared-cache/store-cache.js'
 import { loadDriver } from './file/driver.js'
+import { isLockedOrFull } from './file/errors.js'
 import { checkSqliteOptions, type SqliteCacheOptions } from './options.js'
 import { SqliteStore } from './sqlite-store.js'
 
@@ -51,6 +52,7 @@ export class SqliteCache<T = any> extends SharedCacheBase<T> {
       kind: 'SqliteCache',
       store,
       storeName: () => `the cache file ${path}`,
+      isQueuedByOutage: isLockedOrFull,
       options: checked as CheckedSharedOptions<unknown>,
     })
     super(root)

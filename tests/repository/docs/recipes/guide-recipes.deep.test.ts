@@ -148,9 +148,11 @@ describe.runIf(requireRedis())('documented examples on Redis', () => {
     await expectHit(() => writer.members(7), writer.cache)
 
     const cut = { what: 'cut' } as const
+    const onError = vi.fn()
+    writer.cache.on('error', onError)
     proxy.begin(cut)
     await Promise.all([writer.rename(1, 'Grace'), writer.addMember(7, 2)])
-    expect(writer.console.error).toHaveBeenCalledTimes(2)
+    expect([writer.cache.getStats().degraded, onError.mock.calls.length > 0]).toEqual([2, true])
     expect(await writer.user(1)).toMatchObject({ name: 'Grace' })
 
     proxy.end(cut)

@@ -3,12 +3,13 @@ import { once } from 'node:events'
 import { TTLCache } from '@mtaio/core'
 import express from 'express'
 import { expect, it, onTestFinished } from 'vitest'
+import { freePort } from '#kit/servers/redis-server.js'
 import { blockWith, evaluate } from '../printed.js'
 import { runRecipe } from '../run-recipe.js'
 
-async function startApp() {
+async function startApp(redis?: { port: number }) {
   const code = blockWith('web-apps.md', 'express()').replace('app.listen(3000)', '')
-  const { app, cache, posts } = await runRecipe(code, { express })
+  const { app, cache, posts } = await runRecipe(code, { express }, redis)
   const server = app.listen(0, '127.0.0.1')
   onTestFinished(() => server.close().closeAllConnections())
   await once(server, 'listening')
@@ -35,10 +36,12 @@ it.each([
   expect(await get(slug)).toEqual({ title: 'Saved' })
 })
 
-it('the Express example acknowledges a write whose invalidation fails', async () => {
-  const { cache, put } = await startApp()
-  await cache.close()
+it('the Express example acknowledges a write during a cache outage', async () => {
+  const { cache, put } = await startApp({ port: await freePort() })
+  const errors: unknown[] = []
+  cache.on('error', (error: unknown) => errors.push(error))
   expect((await put('hello', 'Saved')).status).toBe(204)
+  expect(errors).not.toEqual([])
 })
 
 it("only the key that's marked wrong gives a visitor someone else's cart", async () => {

@@ -150,7 +150,8 @@ export async function follow<Tables extends FollowedTables, State extends TableS
   const loadLimit = new LoadLimit(systemClock, Math.min(timing.maxLag / 5, MAX_POLL_WAIT))
   const settings = { ...timing, tables, timeout, loadLimit, isShared: kind === 'shared' }
   const dependencies = {
-    cache,
+    // The cursor mustn't advance past an invalidation that's only queued, because other processes trust it.
+    cache: internals.kind === 'shared' ? internals.rejectingQueued() : cache,
     namespace,
     tables,
     dialect,
