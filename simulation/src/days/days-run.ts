@@ -239,7 +239,7 @@ export class DaysRun implements Run {
   }
 
   /**
-   * Records the failures during a client's lifetime. If it may have missed all replicas of a key and then exits, it
+   * Records the failures during a client's lifetime. Without replication, if it misses a server and then exits, it
    * can't tell other clients which entries are still valid, so any miss is allowed.
    */
   #noteFailuresSeen(member: Member): void {
@@ -249,7 +249,7 @@ export class DaysRun implements Run {
   }
 
   #mayHaveMissedAll(member: Member): boolean {
-    return Number(this.scenario.store) > 1 && this.#failuresSeen.get(member)!.size >= this.#copies
+    return Number(this.scenario.store) > 1 && this.#copies === 1 && this.#failuresSeen.get(member)!.size > 0
   }
 
   async #settle(): Promise<void> {

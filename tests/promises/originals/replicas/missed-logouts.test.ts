@@ -130,16 +130,16 @@ it.each(['closes', 'dies'])('a process that loses each server in turn and %s lea
   }),
 )
 
-it('a logout that only reaches a fallback server still removes the session from both replicas', () =>
-  onStandalone({ servers: 3, losesBystanders: 'no replica can confirm them' }, async (setup) => {
+it('a logout that reaches neither replica rejects, and costs no session if its process then exits', () =>
+  onStandalone({ servers: 3 }, async (setup) => {
     const { testbed, cache, first, second, open } = setup
     await sessionsOf(cache).set('key', 'value')
     for (const node of [first, second]) node.goDown()
-    await sessionsOf(cache).delete('key')
+    await expect(sessionsOf(cache).delete('key')).rejects.toThrow('none of 2 nodes could answer')
     await cache.close()
     await testbed.sleep(600_000)
     testbed.endFailures()
-    expect(await sessionsOf(open()).get('key')).toBeUndefined()
+    expect(await sessionsOf(open()).get('key')).toBe('value')
   }))
 
 it('with readQuorum: 2, sessions survive if a client closes beside a distant server, and the near one restarts', () =>

@@ -5,8 +5,8 @@ import { CacheConfigError } from '@mtaio/exceptions'
 /**
  * What happens when too few of a key's replicas are reachable to form a quorum.
  *
- * - `'sloppy'` (the default): one replica is enough. If all replicas are down, any other servers act as fallbacks.
- *   Writes to a fallback server can be lost.
+ * - `'sloppy'` (the default): one replica is enough. With `replicationFactor: 1`, another server acts as a fallback
+ *   while a key's own is down. Writes to a fallback server can be lost.
  * - `'strict'`: calls such as `get` and `set` reject. The error is a `CacheQuorumError` if some replicas responded, but
  *   not enough. A rejected write may still take effect, and `increment` can still succeed with one replica.
  */
