@@ -263,6 +263,44 @@ describe('while the server with the only copies always lacks the latest writes o
     }))
 })
 
+describe('while a replica has restarted empty, and the other is behind a writer that has fallen silent', () => {
+  /** Returns that writer, which has deleted `key` on the first server only. */
+  async function pauseWriter({ testbed, cache, first, second, keepBusy }: Standalone): Promise<SimulatedClient> {
+    const writer = testbed.client('writer')
+    await writer.cache.start()
+    testbed.network.cut('writer', second.id, 'both')
+    await writer.cache.delete('key')
+    await keepBusy(cache, 6000)
+    writer.process.stop()
+    first.restartEmpty()
+    testbed.network.heal()
+    return writer
+  }
+
+  it.each([5000, 25_000])('keeps the only copies if the writer resumes after %i ms, even if they are read', (pause) =>
+    onStandalone({ servers: 2 }, async (setup) => {
+      const { cache, open, keepBusy } = setup
+      const writer = await pauseWriter(setup)
+      await keepBusy(cache, pause)
+      await cache.get('{t}bystander 0')
+      const session = cache.namespace('sessions', { originals: true }).get('{t}bystander 0')
+      await expect(session).rejects.toMatchObject({ code: 'UNCONFIRMED' })
+      writer.process.resume()
+      await keepBusy(cache, 8000)
+      expect(await open().get('key')).toBeUndefined()
+    }),
+  )
+
+  it("repair() removes the copies if the writer doesn't resume, because it may have deleted any of them", () =>
+    onStandalone({ servers: 2, losesBystanders: 'no replica can confirm them' }, async (setup) => {
+      const { testbed, second, repair } = setup
+      const writer = await pauseWriter(setup)
+      writer.process.die()
+      await repair()
+      expect([recordOn(second), testbed.nodes.flatMap(notesOn)]).toEqual(['<none>', []])
+    }))
+})
+
 it('advances by one page with each short-lived client', () =>
   onStandalone({ servers: 2 }, async (setup) => {
     const { cache, first, second, open, openOnly } = setup

@@ -4,16 +4,16 @@ import type { Replica } from '../../per-server/replica.js'
 import type { NotePoller } from '../missed-write-notes/note-poller.js'
 
 /**
- * Whether a possibly stale record may yet turn out to be valid, as just after a partition in which each side missed
- * writes. The replicas that lack it are behind themselves, so that doesn't prove a deletion. If there was one, a running
- * client is about to deliver it.
+ * Whether a possibly stale record may yet turn out to be valid, as when its server is full and the other replica has
+ * restarted, or just after a partition in which each side missed writes. The replicas that lack it are behind
+ * themselves, so that doesn't prove a deletion. If there was one, its client may still deliver it.
  */
 export function isUndecided(notes: NotePoller, found: RedisLookup, owners: readonly Replica[]): boolean {
   if (!found.isPossiblyStale) return false
   return owners.every((owner) => {
     const record = found.responseFrom(owner)?.record
-    if (record === undefined) return notes.names(owner)
-    if (isTombstone(record)) return isGap(record)
-    return !notes.standing.some(({ servers, isAbandoned }) => isAbandoned && servers.includes(owner.id))
+    if (record === undefined) return notes.mayLackEntries(owner)
+    if (isTombstone(record)) return isGap(record) || notes.mayLackEntries(owner)
+    return !notes.hasLostChanges(owner)
   })
 }
