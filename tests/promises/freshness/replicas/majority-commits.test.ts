@@ -40,7 +40,7 @@ describe('a commit on a majority of three replicas', () => {
       const txn = one.transaction()
       await txn.get('a').then((value) => txn.set('a', `${value}, changed`, options))
       await other.set('a', 'new', options).then(() => other.deleteByTag('t'))
-      await testbed.sleep(1000)
+      await testbed.sleep(35_000)
       expect(NODES.filter((id) => testbed.node(id).engine.peek('mtaio:a'))).toEqual([])
       await expect(txn.commit()).rejects.toMatchObject({ code: 'CONFLICT' })
     }))

@@ -268,12 +268,12 @@ describe('while a replica has restarted empty, and the other is behind a writer 
   async function pauseWriter({ testbed, cache, first, second, keepBusy }: Standalone): Promise<SimulatedClient> {
     const writer = testbed.client('writer')
     await writer.cache.start()
-    testbed.network.cut('writer', second.id, 'both')
+    const deletes = rejectCommands(second, KEY_WRITES, 'ERR try later')
     await writer.cache.delete('key')
     await keepBusy(cache, 6000)
     writer.process.stop()
     first.restartEmpty()
-    testbed.network.heal()
+    deletes.stop()
     return writer
   }
 
@@ -300,6 +300,19 @@ describe('while a replica has restarted empty, and the other is behind a writer 
       expect([recordOn(second), testbed.nodes.flatMap(notesOn)]).toEqual(['<none>', []])
     }))
 })
+
+it("doesn't let a load undo a set whose tag was invalidated just before the scan", () =>
+  onStandalone({ servers: 2 }, async (setup) => {
+    const { testbed, open, keepBusy } = setup
+    const other = open()
+    const loading = open('loader').getOrSet('raced', () => testbed.sleep(3000).then(() => 'old'))
+    await testbed.sleep(100)
+    await other.set('raced', 'new', { tags: ['raced'] })
+    await other.deleteByTag('raced')
+    await abandon(setup)
+    await Promise.all([keepBusy(other, 3000), loading])
+    expect([await other.get('raced'), testbed.nodes.flatMap(notesOn)]).toEqual([undefined, []])
+  }))
 
 it('advances by one page with each short-lived client', () =>
   onStandalone({ servers: 2 }, async (setup) => {

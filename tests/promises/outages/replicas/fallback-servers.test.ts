@@ -3,7 +3,13 @@ import { CacheConnectionError } from '@mtaio/exceptions'
 import { expect, it } from 'vitest'
 import { delayCommands, interceptCommands } from '#kit/simulated/commands.js'
 import { recordEvents } from '#kit/simulated/events.js'
-import { failOnlyAtDeadlines, manyEntries, onStandalone, recordOn, type SimulatedCache } from '#kit/simulated/standalone.js'
+import {
+  failOnlyAtDeadlines,
+  manyEntries,
+  onStandalone,
+  recordOn,
+  type SimulatedCache,
+} from '#kit/simulated/standalone.js'
 import { Placement } from '../../../../packages/distributed/src/redis/replicas/placement.js'
 
 it.each(['set', 'add'] as const)(

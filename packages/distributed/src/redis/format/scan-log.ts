@@ -5,7 +5,8 @@
  * A scan appends an item when it starts, renews its lease, and ends. `Opcode.logPrefix` does the appending, and keeps the
  * last 342 items. Each is 48 bytes, big-endian:
  *
- *   f64 sequence number (unused) | f64 startedAt | f64 until | u32 writer | u32 length | u32 hash | u8 isOver | padding
+ *   f64 sequence number (unused) | f64 startedAt | f64 until | u32 writer | u32 length | u32 hash | u8 isOver | padding |
+ *   f64 visibleAt
  */
 import { murmur3 } from '../../store/hash.js'
 import type { KeySpace } from './keys.js'
@@ -25,6 +26,8 @@ export interface ScanRange {
 export interface Scan extends ScanRange {
   /** In ms since the epoch. */
   readonly startedAt: number
+  /** From when other clients were sure to notice the scan, in ms since the epoch, or `Infinity` if that's still ahead. */
+  readonly visibleAt: number
   /** When the scan ended or else when its lease does, in ms since the epoch. */
   readonly until: number
   readonly isOver: boolean
@@ -57,7 +60,7 @@ function folderOf({ path }: KeySpace): string {
   return path === '' ? '' : `${path}/`
 }
 
-export function encodeScan({ startedAt, until, writer, length, hash, isOver }: Scan): Uint8Array {
+export function encodeScan({ startedAt, visibleAt, until, writer, length, hash, isOver }: Scan): Uint8Array {
   const item = Buffer.alloc(ITEM_BYTES)
   item.writeDoubleBE(startedAt, 8)
   item.writeDoubleBE(until, 16)
@@ -65,6 +68,7 @@ export function encodeScan({ startedAt, until, writer, length, hash, isOver }: S
   item.writeUInt32BE(length, 28)
   item.writeUInt32BE(hash, 32)
   item.writeUInt8(Number(isOver), 36)
+  item.writeDoubleBE(visibleAt, 40)
   return item.subarray(NUMBER_BYTES)
 }
 
@@ -75,6 +79,8 @@ export function decodeScans(log: Uint8Array): Scan[] {
   for (let at = log.length % ITEM_BYTES; at < log.length; at += ITEM_BYTES) {
     const scan = {
       startedAt: view.getFloat64(at + 8),
+      // An older client leaves this field at zero.
+      visibleAt: view.getFloat64(at + 40) || Number.POSITIVE_INFINITY,
       until: view.getFloat64(at + 16),
       writer: view.getUint32(at + 24),
       length: view.getUint32(at + 28),

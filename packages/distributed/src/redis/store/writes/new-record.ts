@@ -2,7 +2,7 @@
 
 import { CacheTransactionError } from '@mtaio/exceptions'
 import type { StoredEntry } from '../../../store/cache-store.js'
-import { DELETION, VERSION_AT } from '../../format/envelope.js'
+import { DELETION, NUMBER_CODEC, VERSION_AT } from '../../format/envelope.js'
 import type { KeySpace } from '../../format/keys.js'
 import { INVALIDATION_TTL } from '../../format/marker.js'
 import { Flag, NO_MARKERS, Opcode } from '../../format/script-arguments.js'
@@ -114,5 +114,7 @@ export function overwrite(
   const key = space.keyOf(name)
   const conditions = isOriginal ? AS_ORIGINAL : AS_COPY
   const make = (version: Version): Write => buildRecordWrite(replicas, space, key, entry, version, conditions)
-  return replicate(replicas, { kind: 'set', space, name, version: replicas.time.nextVersion(), make }, call)
+  const version = replicas.time.nextVersion()
+  const mayResetCounter = entry.codec === NUMBER_CODEC
+  return replicate(replicas, { kind: 'set', space, name, version, make, mayResetCounter }, call)
 }
