@@ -1,6 +1,7 @@
 /**
- * Runs seeded programs against an uncached twin. A catalog has tenants, subclasses, and several spellings of each call,
- * and runs as two minified builds in two processes. Every read must equal the twin's, unless the program is refused.
+ * Runs seeded programs against an uncached twin. A catalog has tenants, subclasses, an override, both forms of each
+ * writer, and several spellings of each call. It runs as two minified builds in two processes, whose calls may overlap.
+ * Every read must equal the twin's, unless the program is refused.
  */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
@@ -12,10 +13,16 @@ import { createCache } from '@mtaio/distributed'
 import { CacheConfigError } from '@mtaio/exceptions'
 import { transformSync } from 'esbuild'
 import * as fc from 'fast-check'
-import { afterAll, expect, it } from 'vitest'
+import { afterAll, beforeEach, describe, expect, it, vi } from 'vitest'
 
 const folder = mkdtempSync(join(tmpdir(), 'mtaio-model-'))
 afterAll(() => rmSync(folder, { recursive: true }))
+
+// A read with an unreadable hidden property warns that it bypasses the cache.
+beforeEach(() => {
+  const emitWarning = vi.spyOn(process, 'emitWarning').mockReturnValue()
+  return () => emitWarning.mockRestore()
+})
 
 /** The builds declare their classes in opposite orders, so that a minified name means another class in each. */
 function build(name: string, order: <V>(items: V[]) => V[]): Start {
@@ -23,38 +30,54 @@ function build(name: string, order: <V>(items: V[]) => V[]): Start {
   const roles = order(['Admin', 'Guest']).map((role) => `const ${role}Role = ['${role}']`)
   const queries = order(['Short', 'Long']).map((type) => `class ${type} { constructor(id) { this.id = id } }`)
   const source = `
-    module.exports = ({ withCache, cachePut, cacheEvict, cachedMethod }, cache, db, { reading, writing, form = 'method' }) => {
+    module.exports = ({ withCache, cachePut, cacheEvict, cachedMethod, entryOf }, cache, db, { reading, writing, form = 'method' }) => {
       ${[...roles, ...queries].join('\n')}
       const describe = (query) => query instanceof Short ? 'short' : query instanceof Long ? 'long' :
-        typeof query === 'object' ? Object.keys(query) + typeof query.id : typeof query
+        typeof query === 'object' ? Object.keys(query) + typeof query.id + query.viewer : typeof query
       const idOf = (query) => query.id ?? query
       const key = (query) => query
+      const entry = (self, query) => entryOf(self, 'find', query)
       const asMethod = form === 'method' ? withCache(cache, reading) : () => undefined
       const wrap = (options, fn) => withCache(cache, options)(fn)
       class Products {
         role = ['Base']
         constructor(tenant) {
           this.tenant = tenant
-          if (form === 'field') this.find = wrap(reading, async (query) => this.show(query))
+          if (form === 'field') this.find = wrap(reading, async (query) => db.send(this.row(query)))
         }
-        show(query) { return [this.tenant, this.role, describe(query), db.read(this.tenant, idOf(query))].join() }
-        @asMethod async find(query) { return this.show(query) }
-        @cacheEvict(cache, { key, ...writing }) async evict(query, reason) { db.write(this.tenant, idOf(query)) }
-        @cachePut(cache, { ...writing, key }) async put(query) { db.write(this.tenant, idOf(query)); return this.find(query) }
-        @cacheEvict(cache, { ...writing, key }) async fail(query) { db.write(this.tenant, idOf(query)); throw 'failed' }
-        @cacheEvict(cache, { ...writing, all: true }) async all(query) { db.write(this.tenant, idOf(query)) }
-        @cachePut(cache, { ...writing, key }) async slowPut(query, pause) {
-          db.write(this.tenant, idOf(query))
-          const row = this.show(query)
-          await pause()
-          return row
-        }
-        async invalidate(query) { db.write(this.tenant, idOf(query)); await cachedMethod(this, 'find').invalidate(query) }
-        async refresh(query) { db.write(this.tenant, idOf(query)); return cachedMethod(this, 'find').refresh(query) }
+        row(query) { return [this.tenant, this.role, describe(query), db.read(this.tenant, idOf(query))].join() }
+        show(query) { return this.row(query) }
+        write(query) { db.write(this.tenant, idOf(query)) }
+        @asMethod async find(query) { return db.send(this.row(query)) }
+
+        @cacheEvict(cache, { key, ...writing }) async evict(query, reason) { this.write(query) }
+        @cachePut(cache, { ...writing, key }) async put(query) { this.write(query); return db.send(this.row(query)) }
+        @cachePut(cache, { ...writing, key }) async putFound(query) { this.write(query); return this.find(query) }
+        @cacheEvict(cache, { ...writing, key }) async fail(query) { this.write(query); throw 'failed' }
+        @cacheEvict(cache, { ...writing, all: true }) async all(query) { this.write(query) }
+        @cacheEvict(cache, { ...writing, all: true }) async failAll(query) { this.write(query); throw 'failed' }
+
+        @cacheEvict(entry) async evictEntry(query, reason) { this.write(query) }
+        @cacheEvict((self, query) => [entry(self, 'other'), entry(self, query)]) async evictEntries(query) { this.write(query) }
+        @cacheEvict({ result: (self, created) => entry(self, created.query) }) async create(query) { this.write(query); return { query } }
+        @cachePut(entry) async putEntry(query) { this.write(query); return db.send(this.row(query)) }
+        @cachePut(entry) async putFoundEntry(query) { this.write(query); return this.find(query) }
+        @cacheEvict(entry) async failEntry(query) { this.write(query); throw 'failed' }
+
+        async invalidate(query) { this.write(query); await cachedMethod(this, 'find').invalidate(query) }
+        async refresh(query) { this.write(query); return cachedMethod(this, 'find').refresh(query) }
+        async reload(query) { await this.invalidate(query); return this.find(query) }
       }
-      if (form === 'wrapped') Products.prototype.find = wrap(reading, async function (query) { return this.show(query) })
+      if (form === 'wrapped') Products.prototype.find = wrap(reading, async function (query) { return db.send(this.row(query)) })
+      // Its inherited writers return rows that its own reader would change. Only keyThis lets it repeat the namespace.
+      const canOverride = form === 'method' && 'keyThis' in reading
+      const asOverride = canOverride ? asMethod : () => undefined
+      class Public extends Products {
+        show(query) { return 'public ' + this.row(query) }
+        @asOverride async find(query) { return 'public ' + await super.find(query) }
+      }
       ${subclasses.join('\n')}
-      return { classes: [Products, Admin, Guest], Short, Long }
+      return { classes: canOverride ? [Products, Admin, Guest, Public] : [Products, Admin, Guest], Short, Long }
     }`
   const tsconfigRaw = { compilerOptions: { experimentalDecorators: true } }
   const file = join(folder, `${name}.cjs`)
@@ -62,7 +85,7 @@ function build(name: string, order: <V>(items: V[]) => V[]): Start {
   return createRequire(file)(file)
 }
 
-type Service = Record<string, (query: unknown, pause?: () => Promise<void>) => Promise<string>> & {
+type Service = Record<string, (query: unknown) => Promise<unknown>> & {
   show(query: unknown): string
 }
 interface Application {
@@ -80,6 +103,11 @@ type Start = (library: object, cache: Cache, db: object, program: Program) => Ap
 
 const BUILDS = [build('api', (items) => items), build('worker', (items) => items.toReversed())]
 
+const hiding = (query: object, name: PropertyKey, value: unknown): object =>
+  Object.defineProperty(query, name, { value })
+/** MobX hides an object that can't be part of a key under a symbol like this one. */
+const ADMINISTRATION = Symbol('administration')
+
 /** Each family lists spellings of one call. A row belongs to one family, because a write needn't reach the others. */
 const FAMILIES: ((id: number, application: Application) => unknown)[][] = [
   [(id) => id, (id) => `${id}`, (id) => BigInt(id)],
@@ -89,6 +117,9 @@ const FAMILIES: ((id: number, application: Application) => unknown)[][] = [
     (id) => Object.assign(Object.create(null), { id: `${id}` }),
     (id, { Short }) => new Short(id),
     (id, { Long }) => new Long(id),
+    (id) => hiding({ id }, 'viewer', 'ada'),
+    (id) => hiding({ id }, 'viewer', 'bob'),
+    (id) => hiding(hiding({ id }, 'viewer', 'eve'), ADMINISTRATION, new WeakMap()),
   ],
   [
     (id) => ({ id, name: true, date: false, of: { a: 1, b: 2 } }),
@@ -97,18 +128,34 @@ const FAMILIES: ((id: number, application: Application) => unknown)[][] = [
   ],
 ]
 
-const WRITES = ['evict', 'put', 'fail', 'all', 'invalidate', 'refresh', 'overlap']
+const WRITES = [
+  ...['evict', 'put', 'putFound', 'fail', 'all', 'failAll'],
+  ...['evictEntry', 'evictEntries', 'create', 'putEntry', 'putFoundEntry', 'failEntry'],
+  ...['invalidate', 'refresh'],
+]
+/** These read a row before they store it, so they can be held in between while a newer one is written. */
+const SLOW_ACTIONS = ['put', 'putEntry', 'refresh', 'reload']
+/** These return the reader's result, which must already reflect their write. */
+const READING_ACTIONS = ['putFound', 'putFoundEntry', 'refresh']
 const steps = fc.array(
   fc.record({
     action: fc.oneof(
-      { arbitrary: fc.constant('find'), weight: 4 },
-      { arbitrary: fc.constantFrom(...WRITES), weight: 1 },
+      { arbitrary: fc.constant('find'), weight: 6 },
+      { arbitrary: fc.constantFrom(...WRITES), weight: 2 },
+      { arbitrary: fc.constant('overlap'), weight: 1 },
     ),
+    overlap: fc.record({
+      slow: fc.constantFrom(...SLOW_ACTIONS),
+      write: fc.constantFrom(...WRITES),
+      endsFirst: fc.constantFrom('older', 'newer'),
+      process: fc.nat(1),
+      spelling: fc.nat(23),
+    }),
     process: fc.nat(1),
-    type: fc.nat(2),
+    type: fc.nat(11),
     tenant: fc.constantFrom('acme', 'zeta'),
     id: fc.nat(FAMILIES.length - 1),
-    spelling: fc.nat(29),
+    spelling: fc.nat(23),
   }),
   { minLength: 60, maxLength: 60 },
 )
@@ -126,43 +173,76 @@ const BACKENDS: Record<string, () => Cache[]> = {
   },
 }
 
-/** Runs the steps, and returns the number of reads that got a hit. */
-async function run(caches: Cache[], program: Program, calls: readonly Step[]): Promise<number> {
+/** Runs the steps, and returns the indices of those whose read could use the cache, but ran a query. */
+async function run(caches: Cache[], program: Program, calls: readonly Step[]): Promise<number[]> {
   const versions = new Map<string, number>()
-  let [queries, hits] = [0, 0]
+  const misses: number[] = []
+  let queries = 0
+  let hold: (() => Promise<void>) | undefined
   const db = {
     read(tenant: string, id: unknown): number {
       queries++
       return versions.get(`${tenant} ${id}`) ?? 0
     },
     write: (tenant: string, id: unknown) => versions.set(`${tenant} ${id}`, db.read(tenant, id) + 1),
+    /** Delivers a row that has been read, after any hold on it has ended. */
+    async send(row: string): Promise<string> {
+      const wait = hold
+      hold = undefined
+      await wait?.()
+      return row
+    },
   }
   const processes = caches.map((cache, index) => BUILDS[index]!(decorators, cache, db, program))
   const services = new Map<string, Service>()
   const callOf = ({ process, type, tenant, id, spelling }: Step): [Service, unknown] => {
     const application = processes[process % processes.length]!
-    const name = [process % processes.length, type, tenant].join()
-    if (!services.has(name)) services.set(name, new application.classes[type]!(tenant))
+    const classIndex = type % application.classes.length
+    const name = [process % processes.length, classIndex, tenant].join()
+    if (!services.has(name)) services.set(name, new application.classes[classIndex]!(tenant))
     const family = FAMILIES[id]!
     return [services.get(name)!, family[spelling % family.length]!(id, application)]
   }
-  for (const step of calls) {
-    const [service, query] = callOf(step)
-    if (step.action === 'overlap') {
-      // The older row is returned last.
-      const [other, otherQuery] = callOf({ ...step, process: step.process + 1 })
-      await service.slowPut!(query, async () => void (await other.slowPut!(otherQuery, async () => undefined)))
-    } else if (step.action === 'fail') await expect(service.fail!(query)).rejects.toBe('failed')
-    else if (step.action !== 'find') {
-      const returned = await service[step.action]!(query)
-      if (returned !== undefined) expect(returned).toBe(service.show(query))
+  const write = async (action: string, [service, query]: [Service, unknown]): Promise<void> => {
+    const returned = await service[action]!(query).catch((error: unknown) => {
+      if (error === 'failed') return error
+      throw error
+    })
+    expect(returned === 'failed').toBe(action.startsWith('fail'))
+    if (READING_ACTIONS.includes(action)) expect(returned).toBe(service.show(query))
+  }
+  /** Starts a call, and waits until it has read its row, or has ended. Returns a function that lets it finish. */
+  const startHeld = async (start: () => Promise<unknown>): Promise<() => Promise<unknown>> => {
+    const [held, released] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()]
+    hold = () => {
+      held.resolve()
+      return released.promise
     }
+    const call = start()
+    await Promise.race([held.promise, call])
+    hold = undefined
+    return () => {
+      released.resolve()
+      return call
+    }
+  }
+  /** Holds one call's row while another call writes a newer one. */
+  const overlap = async (step: Step): Promise<void> => {
+    const [service, query] = callOf(step)
+    const older = await startHeld(() => service[step.overlap.slow]!(query))
+    const newer = await startHeld(() => write(step.overlap.write, callOf({ ...step, ...step.overlap })))
+    for (const finish of step.overlap.endsFirst === 'older' ? [older, newer] : [newer, older]) await finish()
+  }
+  for (const [index, step] of calls.entries()) {
+    const [service, query] = callOf(step)
+    if (step.action === 'overlap') await overlap(step)
+    else if (step.action !== 'find') await write(step.action, [service, query])
     const before = queries
     const found = await service.find!(query)
-    if (queries === before) hits++
-    expect(found).toBe(service.show(query))
+    if (queries !== before && !Object.hasOwn(Object(query), ADMINISTRATION)) misses.push(index)
+    expect(found, `step ${index}: ${JSON.stringify(step)}`).toBe(service.show(query))
   }
-  return hits
+  return misses
 }
 
 const tenants = { namespace, keyThis }
@@ -198,12 +278,52 @@ it.each([
       for (const cache of caches) await cache.close()
     }
   })
-  await fc.assert(property, { numRuns: backend === 'SQLite' ? 8 : 25, seed: 2027, endOnFailure: true })
+  await fc.assert(property, { numRuns: backend === 'SQLite' ? 12 : 40, seed: 2027, endOnFailure: true })
 
   const reads = (await fc.sample(steps, { numRuns: 1, seed: 7 }))[0]!.map((step) => ({ ...step, action: 'find' }))
   const caches = BACKENDS[backend]!()
-  expect(await run(caches, PROGRAMS[name]!, [...reads, ...reads])).toBeGreaterThanOrEqual(reads.length)
+  const misses = await run(caches, PROGRAMS[name]!, [...reads, ...reads])
+  expect(misses.filter((index) => index >= reads.length)).toEqual([])
   for (const cache of caches) await cache.close()
+})
+
+const FIND: Step = {
+  action: 'find',
+  overlap: { slow: 'put', write: 'put', endsFirst: 'newer', process: 0, spelling: 0 },
+  process: 0,
+  type: 0,
+  tenant: 'acme',
+  id: 1,
+  spelling: 0,
+}
+/** A short run draws only a few of these combinations, so these programs list them all. */
+const SWEEPS: Record<string, Step[]> = {
+  'every overlap, in both orders and from both processes': SLOW_ACTIONS.flatMap((slow) =>
+    WRITES.flatMap((write) =>
+      (['older', 'newer'] as const).flatMap((endsFirst) =>
+        [0, 1].map((process) => ({
+          ...FIND,
+          action: 'overlap',
+          overlap: { slow, write, endsFirst, process, spelling: 0 },
+        })),
+      ),
+    ),
+  ),
+  'every write on every class': WRITES.flatMap((action) => [0, 1, 2, 3].map((type) => ({ ...FIND, action, type }))),
+  'every write with every spelling of an object': WRITES.flatMap((action) =>
+    FAMILIES[FIND.id]!.flatMap((_, spelling) => [{ ...FIND, action, spelling }, FIND]),
+  ),
+}
+
+describe.each(Object.keys(BACKENDS))('on %s', (backend) => {
+  it.each(Object.keys(SWEEPS))("reads equal the twin's after %s", async (name) => {
+    const caches = BACKENDS[backend]!()
+    try {
+      await run(caches, PROGRAMS['keyThis on both']!, SWEEPS[name]!)
+    } finally {
+      for (const cache of caches) await cache.close()
+    }
+  })
 })
 
 it.each([
