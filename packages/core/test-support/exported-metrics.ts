@@ -1,8 +1,9 @@
-/** Reads a cache's metrics as a monitoring system would, until the test ends. */
+/** Reads the metrics of a cache or memoized function as a monitoring system would, until the test ends. */
 import { MeterProvider, MetricReader } from '@opentelemetry/sdk-metrics'
 import { Registry } from 'prom-client'
 import { onTestFinished } from 'vitest'
-import { type MeasuredCache, meterCaches } from '../src/integrations/telemetry/otel.js'
+import type { Measured } from '../src/integrations/telemetry/metrics.js'
+import { meterCaches } from '../src/integrations/telemetry/otel.js'
 import { collectCaches } from '../src/integrations/telemetry/prometheus.js'
 
 /** Values by metric name and attributes, such as `cache_requests hit`. A histogram's value is its count. */
@@ -13,7 +14,7 @@ class OnDemandReader extends MetricReader {
   protected async onShutdown(): Promise<void> {}
 }
 
-export function exportToPrometheus(cache: MeasuredCache): () => Promise<Series> {
+export function exportToPrometheus(cache: Measured): () => Promise<Series> {
   const registry = new Registry()
   onTestFinished(collectCaches({ cache }, { registry }))
   return async () => {
@@ -26,7 +27,7 @@ export function exportToPrometheus(cache: MeasuredCache): () => Promise<Series> 
   }
 }
 
-export function exportToOpenTelemetry(cache: MeasuredCache): () => Promise<Series> {
+export function exportToOpenTelemetry(cache: Measured): () => Promise<Series> {
   const reader = new OnDemandReader()
   onTestFinished(meterCaches({ cache }, { meterProvider: new MeterProvider({ readers: [reader] }) }))
   return async () => {
