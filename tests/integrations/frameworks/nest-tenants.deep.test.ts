@@ -42,7 +42,7 @@ void NestFactory.create(AppModule, { logger: ['error'] }).then(async (app) => {
 })
 `
 
-/** Starts the recipe, with `options` instead of `keyThis: null` in both decorators. A response names the tenant and numbers the load. */
+/** Starts the recipe, with `options` instead of `keyThis: null`. A response names the tenant and numbers the load. */
 async function startApplication(options: string) {
   const service = blockWith('nestjs.md', 'class UserService')
     .replace('class UserService {', `$&${TENANT}`)

@@ -69,4 +69,37 @@ describe.each(applications)('a NestJS application compiled by %s, on %s', (compi
     expect((await get('services/orders/1', south)).body.run).toBe(2)
     expect((await get('services/orders/1', north)).body.run).toBe(3)
   })
+
+  const runOf = async (path: string, headers = {}): Promise<number> => (await get(`services/${path}`, headers)).body.run
+
+  it("serves the row that @cachePut returned, and counts it as the method's hit", async () => {
+    await get('services/users/8/save')
+    const { hits, loads } = (await get('services/user-stats')).body
+    expect((await get('services/users/8')).body).toEqual({ id: '8', run: 0 })
+    expect((await get('services/user-stats')).body).toMatchObject({ hits: hits + 1, loads })
+  })
+
+  it.each([
+    ['a generated ID', 'create-user'],
+    ['`all: true`', 'remove-users'],
+  ])('evicts a result by %s', async (_, route) => {
+    const before = await runOf('users/generated')
+    expect(await runOf('users/generated')).toBe(before)
+    await get(`services/${route}`)
+    expect(await runOf('users/generated')).toBe(before + 1)
+  })
+
+  it("evicts one tenant's result and an injected service's with one writer", async () => {
+    const [north, south] = [{ tenant: 'north' }, { tenant: 'south' }]
+    const readAll = async () => [await runOf('orders/2', south), await runOf('orders/2', north), await runOf('users/9')]
+    const [ofSouth, ofNorth, ofUser] = await readAll()
+    await get('services/orders/2/place/9', north)
+    expect(await readAll()).toEqual([ofSouth, ofNorth! + 1, ofUser! + 1])
+  })
+
+  it("refuses a service that has copied another's namespace, and keeps serving the first", async () => {
+    const user = (await get('services/users/1')).body
+    expect((await get('services/products/1')).body).toEqual({ refusal: 'CacheConfigError' })
+    expect((await get('services/users/1')).body).toEqual(user)
+  })
 })

@@ -1,7 +1,7 @@
 /** A NestJS application whose services and routes are cached, on Express or `fastify`. Prints its address for `nest.deep.test.ts`. */
 import 'reflect-metadata'
 import { TTLCache } from '@mtaio/core'
-import { cachedMethod, cacheEvict, withCache } from '@mtaio/decorators'
+import { cachedMethod, cacheEvict, cachePut, entryOf, withCache } from '@mtaio/decorators'
 import {
   type CallHandler,
   type CanActivate,
@@ -102,9 +102,33 @@ class Users {
     return { id, run: ran('find') }
   }
 
-  @cacheEvict((self: Users) => self.cache, { namespace: 'user' })
+  @cacheEvict((self, id) => entryOf(self, 'find', id))
   async remove(id: string) {
     return `removed ${id}`
+  }
+
+  @cachePut((self, id) => entryOf(self, 'find', id))
+  async save(id: string) {
+    return { id, run: 0 }
+  }
+
+  @cacheEvict({ result: (self, created) => entryOf(self, 'find', created.id) })
+  async create() {
+    return { id: 'generated' }
+  }
+
+  @cacheEvict((self: Users) => self.cache, { namespace: 'user', all: true })
+  async removeAll() {}
+}
+
+/** Its decorator was pasted from `Users`, with the namespace unchanged. */
+@Injectable()
+class Products {
+  constructor(@Inject(TTLCache) private readonly cache: TTLCache) {}
+
+  @withCache((self: Products) => self.cache, { namespace: 'user', keyThis: null, ttl: '5m' })
+  async find(id: string) {
+    return { product: id }
   }
 }
 
@@ -113,13 +137,21 @@ class Users {
 class Orders {
   private readonly tenant: string
 
-  constructor(@Inject(REQUEST) request: { headers: Record<string, string> }) {
+  constructor(
+    @Inject(REQUEST) request: { headers: Record<string, string> },
+    @Inject(Users) private readonly users: Users,
+  ) {
     this.tenant = request.headers.tenant!
   }
 
   @withCache(cache, { keyThis: (self: Orders) => self.tenant })
   async list(page: string) {
     return { tenant: this.tenant, page, run: ran('list') }
+  }
+
+  @cacheEvict((self, page, user) => [entryOf(self, 'list', page), entryOf(self.users, 'find', user)])
+  async place(page: string, user: string) {
+    return `${user} ordered on page ${page}`
   }
 
   forget(page: string) {
@@ -132,6 +164,7 @@ class Services {
   constructor(
     @Inject(Users) private readonly users: Users,
     @Inject(Orders) private readonly orders: Orders,
+    @Inject(Products) private readonly products: Products,
   ) {}
 
   @Get('users/:id')
@@ -142,6 +175,36 @@ class Services {
   @Get('users/:id/remove')
   remove(@Param('id') id: string) {
     return this.users.remove(id)
+  }
+
+  @Get('users/:id/save')
+  save(@Param('id') id: string) {
+    return this.users.save(id)
+  }
+
+  @Get('create-user')
+  create() {
+    return this.users.create()
+  }
+
+  @Get('remove-users')
+  removeAll() {
+    return this.users.removeAll()
+  }
+
+  @Get('user-stats')
+  stats() {
+    return cachedMethod(this.users, 'find').getStats()
+  }
+
+  @Get('products/:id')
+  product(@Param('id') id: string) {
+    return this.products.find(id).catch((error: Error) => ({ refusal: error.name }))
+  }
+
+  @Get('orders/:page/place/:user')
+  place(@Param('page') page: string, @Param('user') user: string) {
+    return this.orders.place(page, user)
   }
 
   @Get('orders/:page')
@@ -155,7 +218,10 @@ class Services {
   }
 }
 
-@Module({ controllers: [Routes, Services], providers: [Users, Orders, { provide: TTLCache, useValue: cache }] })
+@Module({
+  controllers: [Routes, Services],
+  providers: [Users, Orders, Products, { provide: TTLCache, useValue: cache }],
+})
 class App {}
 
 async function main() {

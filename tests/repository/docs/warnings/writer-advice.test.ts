@@ -87,3 +87,51 @@ it("findProfile's key matches any form of its query, and its tag covers every lo
   await cache.deleteByTag('user:7')
   expect(await readAll()).toEqual(['new', 'new', 'new', 'old'])
 })
+
+describe("the memoization guide's writers", () => {
+  function setUp() {
+    const cache = new TTLCache()
+    const users = new Map(['7', '8', '9'].map((id) => [id, { id, name: 'Ada' }]))
+    const load = vi.fn(async (id: string) => users.get(id) ?? null)
+    const findUser = memoize(cache, load, { namespace: 'findUser' })
+    const listUsers = memoize(cache, async () => [...users.keys()], { namespace: 'listUsers', tags: ['users'] })
+    return { cache, users, load, findUser, listUsers }
+  }
+
+  it('save replaces a result, and rename removes it', async () => {
+    const { cache, users } = setUp()
+    const { Users } = await runRecipe(blockWith(MEMOIZATION, 'class Users'), { cache, users })
+    const service = new Users()
+    await service.find('7')
+    await service.save({ id: '7', name: 'Grace' })
+    users.delete('7')
+    expect(await service.find('7')).toEqual({ id: '7', name: 'Grace' })
+    await service.rename('7', 'Edith')
+    expect(await service.find('7')).toEqual({ id: '7', name: 'Edith' })
+  })
+
+  it('remove and create evict their rows and the list, and leave other rows cached', async () => {
+    const { users, load, findUser, listUsers } = setUp()
+    const names = { users, findUser, listUsers, crypto: { randomUUID: () => 'new' } }
+    const { Accounts } = await runRecipe(blockWith(MEMOIZATION, 'class Accounts'), names)
+    const readAll = async () => [
+      await listUsers(),
+      ...(await Promise.all(['7', '8', '9', 'new'].map((id) => findUser(id)))),
+    ]
+    await readAll()
+    await new Accounts().remove(['7', '8'])
+    expect(await readAll()).toEqual([['9'], null, null, users.get('9'), null])
+    await new Accounts().create('Grace')
+    expect(await readAll()).toEqual([['9', 'new'], null, null, users.get('9'), { id: 'new', name: 'Grace' }])
+    expect(load.mock.calls.filter(([id]) => id === '9')).toHaveLength(1)
+  })
+
+  it('the decorator with a tag evicts a list', async () => {
+    const { cache, users, listUsers } = setUp()
+    const code = `class Admin {\n${spanWith(MEMOIZATION, '@cacheEvict(cache')} async clear() { users.clear() }\n}`
+    const { Admin } = await runRecipe(code, { cache, users })
+    await listUsers()
+    await new Admin().clear()
+    expect(await listUsers()).toEqual([])
+  })
+})
