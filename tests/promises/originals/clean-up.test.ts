@@ -83,7 +83,8 @@ it.each([
       await space.set('token:7', 1)
       if (failing) new StoreCalls(testbed, space).fail(failing, FAILURES.unknown)
       const save = cachePut(space, { namespace: 'token', key: () => '7', ttl: 60, tags: [] })(async () => result)
-      await errorOf(save())
+      // A deletion makes up for a failed write, unless the value can't be reloaded.
+      await (failing && !originals ? save() : errorOf(save()))
       expect(await other.namespace(`${originals}`).get('token:7')).toBe(originals ? 1 : undefined)
     }
   }),

@@ -42,6 +42,7 @@ export function probeOf<T>(namespace: CacheNamespace<T>): Probe<T> {
       const value = view.deserialize(key, store.valueOf(slot))
       return { value, tags, fingerprint, endsAt: sliding?.limit ?? store.deadlines[slot]! }
     },
+    fingerprintOf: (key) => store.extraOf(view.slotOf(key))?.fingerprint,
     asStored: (key, value) =>
       andThen(view.prepare(key, value, { ttlMs: FOREVER }), (entry) => view.deserialize(key, entry.value)),
   }

@@ -51,7 +51,7 @@ const WRITES: Record<string, (cache: Cache) => Promise<unknown>> = {
   withCache: (cache) => withCache(cache, { namespace: 'user' })(async (id: string) => id)('7'),
   refresh: (cache) => withCache(cache, { namespace: 'user' })(async (id: string) => id).refresh('7'),
   cachePut: (cache) => {
-    memoize(cache, async () => 1, { namespace: 'user' })
+    memoize(cache, async (_id: string) => 1, { namespace: 'user' })
     return cachePut(cache, { namespace: 'user', key: (id: string) => id })(async (id: string) => id)('7')
   },
 }

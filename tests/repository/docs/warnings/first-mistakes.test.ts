@@ -80,9 +80,10 @@ describe.each(BACKENDS)('in %s', (_, urlOf) => {
   it('the TSDoc examples for memoize, withCache, cachePut, and cacheEvict work together', async () => {
     const cache = await open()
     const db = { findUser: vi.fn(async (id) => ({ id })), rename: async (id: number, name: string) => ({ id, name }) }
-    const examples = ['reads/memoize.ts', 'reads/with-cache.ts', 'writes/put-and-evict.ts'].flatMap((file) =>
-      examplesIn(`decorators/src/${file}`),
-    )
+    const examples = ['reads/memoize.ts', 'reads/with-cache.ts', 'writes/put-and-evict.ts']
+      .flatMap((file) => examplesIn(`decorators/src/${file}`))
+      // These declare their own reader.
+      .filter((example) => !example.includes('entryOf'))
     expect(examples).toHaveLength(5)
     const use = `await saveUser({ id: 7, name: 'Ada' })
       const saved = await findUser(7)

@@ -145,7 +145,10 @@ export async function storeForced(
     const expected = newest(later.version, found.version)!
     const verdict = verdictOn(replicas, load, later)
     const mustWait = verdict !== 'delete' && round > 0 && hasOddReplica(found, later, verdict)
-    if (verdict === 'keep' && !mustWait) return 'changed'
+    if (verdict === 'keep' && !mustWait) {
+      found.isSuperseded = kindOf(later.version) === 'refresh'
+      return 'changed'
+    }
     // One conflict is always handled, however little time is left.
     if (round === MAX_ROUNDS || (round > 1 && clock.now() >= giveUpAt)) break
     if (mustWait) await replicas.timers.pause(Math.min(2 ** round, Math.max(0, giveUpAt - clock.now())))
