@@ -1,5 +1,6 @@
 /** Builds the typed error for invalid input, which names the input and says what was expected. */
 import { CacheConfigError, type CacheError } from '@mtaio/exceptions'
+import { withLongStack } from '../runtime/long-stack.js'
 import { quoted } from './display.js'
 
 /** Creates the error for an invalid argument or option. */
@@ -9,7 +10,8 @@ export function invalid(
   value: unknown,
   Type: typeof CacheError = CacheConfigError,
 ): Error {
-  return new Type(`${name} must be ${expected}, not ${quoted(value)}`)
+  const message = `${name} must be ${expected}, not ${quoted(value)}`
+  return withLongStack(() => new Type(message))
 }
 
 /** Returns `value` if `isValid` is true. Otherwise, throws a `Type` error, which defaults to `CacheConfigError`. */
