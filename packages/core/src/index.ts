@@ -22,6 +22,7 @@ export type { Advice, AdviceRow } from '@mtaio/policies/advice'
 export type { Cache, Transaction } from './api/cache.js'
 export type { CacheEvents, CacheStats, RemovalCause } from './api/events.js'
 export type {
+  CallOptions,
   ConsistencyOptions,
   Entries,
   Expiry,

@@ -8,7 +8,7 @@
 
 import type { CacheEvents, CacheStats } from './events.js'
 import type {
-  ConsistencyOptions,
+  CallOptions,
   Entries,
   Expiry,
   GetOrSetOptions,
@@ -82,7 +82,7 @@ export interface Cache<T = any, Input = T> extends AsyncDisposable, AsyncIterabl
    * Returns the cached value for a key. On a cache miss, returns `fallback`, or `undefined` if you don't pass one.
    *
    * Expired entries count as misses. To load and cache a missing value, use {@link Cache.getOrSet}. Don't mutate the
-   * result: `TTLCache` and the near cache return the same object to every caller.
+   * result in a `TTLCache` or with `copyOnRead: false`, because every caller then gets the same object.
    *
    * @param key - A non-empty string of up to 64 KiB.
    * @throws `CacheConnectionError` if a shared cache is unavailable and no near cache can serve the key, even if you
@@ -529,14 +529,15 @@ export interface Cache<T = any, Input = T> extends AsyncDisposable, AsyncIterabl
   transaction(): Transaction<T, Input>
 
   /**
-   * Returns a view of this cache that applies a consistency level to each operation. A cache in memory has nothing to
-   * choose from, and returns itself. Shared caches also accept `timeout` and `signal`.
+   * Returns a view of this cache that applies a timeout, abort signal, or consistency level to each operation. Views
+   * share the cache's statistics, listeners, and in-flight loads. Calling `close()` on a view closes its cache, but
+   * `await using` leaves the cache open.
    *
    * @throws `CacheConfigError` if an option is invalid.
    * @example
-   * await cache.with({ consistency: 'one' }).increment('views')
+   * await cache.with({ timeout: '200ms' }).get('user:7')
    */
-  with(options: ConsistencyOptions): Cache<T, Input>
+  with(options: CallOptions): Cache<T, Input>
   /**
    * Returns a snapshot of this process's statistics, such as hits, misses, and loads. Nested namespaces aren't
    * included, because each has its own statistics.

@@ -30,6 +30,13 @@ export type CacheEvents<T> = {
   /** A load failed. `seconds` is how long it ran. */
   loadError: [key: string, error: unknown, seconds: number]
   /**
+   * A Redis server stopped responding. Until it recovers, the cache uses any other servers, as far as `quorum` allows.
+   * Other backends don't emit this event.
+   */
+  'node-down': [node: string, cause: unknown]
+  /** A Redis server that was down is responding again. Other backends don't emit this event. */
+  'node-up': [node: string]
+  /**
    * A callback or a background task failed. Without a listener, the first failure becomes a process warning. Your callbacks
    * may throw anything, so narrow the error before you read its `code`.
    *

@@ -1,4 +1,5 @@
 import type { Cache } from '../api/cache.js'
+import { isLocal } from '../interop/internals.js'
 
 /**
  * Returns a view on which `add`, `increment`, and `originals` reads never reject with `UNCONFIRMED`. Use it where a
@@ -6,5 +7,6 @@ import type { Cache } from '../api/cache.js'
  * the cache's quorums, and bypasses its near cache.
  */
 export function withFailover<T>(cache: Cache<T>): Cache<T> {
-  return cache.with({ consistency: 'one' })
+  // In memory, a view would only slow each call down.
+  return isLocal(cache) ? cache : cache.with({ consistency: 'one' })
 }

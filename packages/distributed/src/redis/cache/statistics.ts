@@ -3,13 +3,8 @@ import type { CacheEvents } from '@mtaio/core'
 import type { SharedCacheStats } from '../../shared-cache/types.js'
 import type { Replica } from '../per-server/replica.js'
 
-/** The standard {@link CacheEvents}, plus events for server availability. */
-export type DistributedCacheEvents<T> = CacheEvents<T> & {
-  /** A server stopped responding. Until it recovers, the cache uses any other servers, as far as `quorum` allows. */
-  'node-down': [node: string, cause: unknown]
-  /** A server that was down is responding again. */
-  'node-up': [node: string]
-}
+/** The events of a `DistributedCache`. It's the only cache that emits `'node-down'` and `'node-up'`. */
+export type DistributedCacheEvents<T> = CacheEvents<T>
 
 /** The health of one server, as seen by this client. */
 export interface NodeStats {
