@@ -25,8 +25,9 @@ const ACTIVE = '{"writer":7,"at":5000,"servers":["server1"],"since":4000,"until"
 const ABANDONED = '{"writer":7,"at":5000,"servers":["server1"],"since":4000,"until":4500,"isAbandoned":true}'
 const RESOLVED_NOTE = '{"writer":7,"at":5000,"servers":[],"since":5000,"until":5000,"keptUntil":306000}'
 const RESTART = '{"writer":8549714779,"at":5000,"servers":["server1"],"since":5000,"until":-1,"isAbandoned":true}'
-/** A field that a note may lack. */
+/** Fields that a note may lack. */
 const REACHED_ONE = '{"reachedOne":true}'
+const CLOSED = '{"isClosed":true}'
 const PROGRESS_KEY = 'mtaio#//{notes}catch-up'
 const FAR_FUTURE = 9e12
 const SOON = { timeout: 20_000, interval: 10 }
@@ -100,7 +101,9 @@ describe('the stored JSON of missed-write notes', () => {
       SOON,
     )
     await writer.close().catch(() => undefined)
-    expect(await storedFields()).toContainEqual(fieldsOf({ ...JSON.parse(ABANDONED), ...JSON.parse(REACHED_ONE) }))
+    expect(await storedFields()).toContainEqual(
+      fieldsOf({ ...JSON.parse(ABANDONED), ...JSON.parse(REACHED_ONE), ...JSON.parse(CLOSED) }),
+    )
   })
 })
 
