@@ -212,6 +212,18 @@ describe('sessions that grow with each save', () => {
   })
 })
 
+it('stops cleaning up a file that is far above its limit once only originals are left', async () => {
+  const { path, clock, open } = sharedFile()
+  const larger = openFile(path, { clock, maxBytes: 4 * MAX_BYTES })
+  await sessionsOf(larger).setMany(KEYS.map((key) => [key, 's'.repeat(40_000)] as const))
+  await larger.close()
+  const cache = open()
+  await cache.set('page', 'p'.repeat(50_000))
+  // The clock stands still, so `close` would wait forever for cleanup that never ends.
+  await cache.close()
+  expect([await open().has('page'), await countIn(sessionsOf(open()))]).toEqual([false, 100])
+})
+
 it('forgets the marks of empty namespaces, but not of those with entries', async () => {
   const { path, open } = sharedFile()
   const cache = open()
