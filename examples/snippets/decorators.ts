@@ -1,6 +1,6 @@
 /** Memoizing functions and methods in any cache, using standard decorators. */
 import { TTLCache } from '@mtaio/core'
-import { memoize, withCache } from '@mtaio/decorators'
+import { cacheEvict, entryOf, memoize, withCache } from '@mtaio/decorators'
 
 const cache = new TTLCache<string>({ maxSize: 1000 })
 let runs = 0
@@ -27,6 +27,12 @@ class Users {
     runs++
     return `user ${id}`
   }
+
+  // `entryOf` names the call that this method makes stale.
+  @cacheEvict((self, id) => entryOf(self, 'find', id))
+  async rename(id: number, name: string): Promise<string> {
+    return `user ${id} is now ${name}`
+  }
 }
 
 const users = new Users('acme')
@@ -36,3 +42,7 @@ console.log(runs) // → 3
 
 await new Users('globex').find(1)
 console.log(runs) // → 4
+
+await users.rename(1, 'Ada')
+await users.find(1)
+console.log(runs) // → 5
