@@ -19,6 +19,13 @@ const TAGGED = { tags: [TAG] }
 /** A key of the namespace `n` on another shard than `KEY`, in a slot that simulated clients know. */
 const ELSEWHERE = ['one:a', 'count'].find((key) => shardOf(`mtaio/n:${key}`) !== shardOf(KEY))!
 
+it("a read that finds an unexpected tag doesn't depend on a second reply about its namespace", () =>
+  inScenario(REDIS_CLUSTER, async ({ node, cache, other }) => {
+    await cache.set(KEY, 'value', TAGGED)
+    delayCommands(node, /^MGET \S*space$/, Number.POSITIVE_INFINITY)
+    expect(await other.getOrSet(KEY, () => 'loaded again')).toBe('value')
+  }))
+
 describe('while one shard is down', () => {
   it('only its keys fail, and the cluster stays up', () =>
     inScenario(REDIS_CLUSTER, async ({ testbed, node, cache, events }) => {
