@@ -40,7 +40,13 @@ it('only affects the cache that a cache callback currently returns', async () =>
 it('a handwritten mock of a memoized function compiles without an invalidateAll property', async () => {
   const original = async (id: number) => id
   const findUser = memoize(new TTLCache(), original)
-  const controls = { invalidate: async () => true, refresh: original, keyOf: () => 'key', original }
+  const controls = {
+    invalidate: async () => true,
+    refresh: original,
+    keyOf: () => 'key',
+    getStats: findUser.getStats,
+    original,
+  }
   const mock: typeof findUser = Object.assign(async (id: number) => id, controls)
   expect(findUser).not.toHaveProperty('invalidateAll')
   await expect(invalidateAll(mock)).rejects.toThrow('mock invalidateAll too')

@@ -177,7 +177,7 @@ describeConventions(({ run, isLegacy }) => {
 describe('a mistake is refused before the write', () => {
   const reader = () => memoize(cache, async (id: number) => rows.get(id))
 
-  it.each<[string, (find: any) => unknown, RegExp]>([
+  it.each<[string, (find: ReturnType<typeof reader>) => unknown, RegExp]>([
     ['a real call', (find) => find(1), /must return entryOf/],
     ['an async callback', async (find) => entryOf(find, 1), /can't be async/],
     ['a callback without return', (find) => void entryOf(find, 1), /must return entryOf/],
