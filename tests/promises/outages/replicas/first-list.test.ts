@@ -4,12 +4,16 @@ import { allowUnconfirmed } from '#kit/clients/unconfirmed.js'
 import { delayCommands } from '#kit/simulated/commands.js'
 import { recordEvents } from '#kit/simulated/events.js'
 import { entriesOn, manyEntries } from '#kit/simulated/standalone.js'
-import { inVirtualTime, type Testbed } from '#kit/simulated/virtual-time.js'
+import { inVirtualTime, type SimulatedNode, type Testbed } from '#kit/simulated/virtual-time.js'
 import { repair } from '../../../../packages/distributed/src/redis/replicas/repair/repair.js'
 
 const LIST_KEY = 'mtaio#//{notes}servers'
 const SHARDED = { replicationFactor: 1, defaultTtl: '1d' } as const
 const SESSIONS = manyEntries(30)
+const FAILURES: [string, (node: SimulatedNode) => void][] = [
+  ['refuses connections', (node) => node.goDown()],
+  ['hangs', (node) => node.process.stop()],
+]
 
 const sessionsOf = ({ cache }: ReturnType<Testbed['client']>) => cache.namespace('sessions', { originals: true })
 
@@ -85,26 +89,28 @@ describe.each([1, 2])(
         }),
       )
 
-      it('starts an empty cache without that server once the wait is over', () =>
+      it.each(FAILURES)('starts an empty cache once the wait is over, if that server %s', (_, fail) =>
         inVirtualTime({ servers: 2 }, async (testbed) => {
-          testbed.node('n1:1').goDown()
+          fail(testbed.node('n1:1'))
           const running = life === 'keep running' ? open(testbed) : undefined
           expect(await serve(testbed, 29, running)).toBe(0)
           await serve(testbed, 5, running)
           expect(await serve(testbed, 3, running)).toBeGreaterThan(0)
-        }))
+        }),
+      )
     })
 
-    it('lets getOrSet load and repair() reject during the wait, and start() outlast it', () =>
+    it.each(FAILURES)('lets getOrSet load, repair() reject, and start() wait, if that server %s', (_, fail) =>
       inVirtualTime({ servers: 2 }, async (testbed) => {
-        testbed.node('n1:1').goDown()
+        fail(testbed.node('n1:1'))
         const { cache, set } = open(testbed)
         expect(await cache.getOrSet('row', () => 'loaded')).toBe('loaded')
         await expect(repair(set)).rejects.toThrow(/could not finish.* n1:1, which may hold its entries/)
         await cache.start()
         await cache.set('row', 'stored')
         expect(await cache.get('row')).toBe('stored')
-      }))
+      }),
+    )
 
     it('keeps the sessions of that server if the next process comes an hour later, and finds it slow', () =>
       inVirtualTime({ servers: 2 }, async (testbed) => {

@@ -148,6 +148,8 @@ describe.runIf(requireRedis())('the near cache', () => {
 
   it('does not wait in start() for a server that hangs', async () => {
     const servers = [await startRedisServer(), await startRedisServer()]
+    // A new cache would wait for that server.
+    await openCache(servers).set('key', 1)
     servers[0]!.process.kill('SIGSTOP')
     // Waiting for its subscription alone would take 2 seconds.
     await openCache(servers, { nearCache: true }).with({ timeout: 1.8 }).start()
