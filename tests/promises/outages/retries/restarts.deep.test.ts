@@ -8,7 +8,7 @@ import { closeAfterTest, requireRedis, startRedisServer } from '#kit/servers/red
 import { command, startSentinels } from '#kit/servers/redis-topologies.js'
 import { startRestartable } from '#kit/servers/restartable-server.js'
 import { ALL_BYSTANDERS, countBystanders, storeBystanders } from '#kit/simulated/bystanders.js'
-import { MAX_RECENT_REMOVALS } from '../../../../packages/distributed/src/redis/per-server/health/recent-removals.js'
+import { MAX_RECENT_REMOVALS } from '../../../../packages/distributed/src/redis/per-server/recent-removals.js'
 import { textOf } from '../../../../packages/distributed/src/redis/transport/protocol/reply.js'
 
 const PATIENT = { timeout: 20_000, interval: 20 }
@@ -35,7 +35,7 @@ describe.runIf(requireRedis())('after a crash to a snapshot', () => {
     const server = await startRestartable()
     const cache = openCache([server], { ...OPTIONS, ...options })
     await store(cache)
-    const newClient = () => openCache([server], OPTIONS)
+    const newClient = (): Cache<any> => openCache([server], OPTIONS)
     return { server, cache, newClient, save: () => command(server, 'SAVE') }
   }
 
@@ -84,7 +84,7 @@ describe.runIf(requireRedis())('after a crash to a snapshot', () => {
     const { server, cache, save } = await deploy()
     const keysWith = (prefix: string) => Array.from({ length: MAX_RECENT_REMOVALS + 1 }, (_, i) => prefix + i)
     const [oldest, ...latest] = keysWith('key ')
-    await cache.setMany([...keysWith('key '), ...keysWith('scanned ')].map((key) => [key, 'stale']))
+    await cache.setMany([...keysWith('key '), ...keysWith('scanned ')].map((key) => [key, 'stale'] as const))
     await save()
     await cache.delete(oldest!)
     await cache.deleteMany(latest)
