@@ -5,7 +5,7 @@ import { memoize } from '@mtaio/decorators'
 import { describe, expect, it, vi } from 'vitest'
 import { openCache } from '#kit/clients/open-cache.js'
 import { FaultProxy } from '#kit/faults/fault-proxy.js'
-import { requireRedis, startRedisServer } from '#kit/servers/redis-server.js'
+import { freePort, requireRedis, startRedisServer } from '#kit/servers/redis-server.js'
 import { blockWith, evaluate } from '../printed.js'
 import { runRecipe, spanWith, userDatabase } from '../run-recipe.js'
 
@@ -242,12 +242,14 @@ it("the memoization guide's list writer invalidates both the list and the row", 
   expect([await find('7'), await listUsers()]).toEqual([renamed, [renamed]])
 })
 
-it("the memoization guide's saveUser succeeds even if its invalidations fail", async () => {
-  const cache = new TTLCache()
+it("the memoization guide's saveUser succeeds during an outage, with the option that it names", async () => {
+  const cache = openCache([{ port: await freePort() }], { resolveQueuedInvalidations: true, operationTimeout: '200ms' })
+  const onError = vi.fn()
+  cache.on('error', onError)
   const users = new Map()
   const findUser = memoize(cache, async (id: string) => users.get(id), { namespace: 'findUser' })
-  const { saveUser, console } = await runRecipe(blockWith(MEMOIZATION, 'listUsers'), { cache, users, findUser })
-  await cache.close()
+  const { saveUser } = await runRecipe(blockWith(MEMOIZATION, 'listUsers'), { cache, users, findUser })
   await saveUser({ id: '7', name: 'Grace' })
-  expect([users.size, console.error.mock.calls.length]).toEqual([1, 1])
+  expect(users.size).toBe(1)
+  expect(onError).toHaveBeenCalled()
 })
