@@ -250,13 +250,15 @@ describe.runIf(requireRedis())('removing a server that still has missed deletes'
   })
 })
 
-describe.runIf(requireRedis())('fallback servers', () => {
+describe.runIf(requireRedis())("servers that aren't a key's replicas", () => {
   it.each([
     ['three servers and a writer that exits', 3, {}, 0],
     ['three servers and a queue that overflows', 3, {}, MAX_MISSED_WRITES],
     ['three copies on five servers', 5, { replicationFactor: 3 }, 0],
   ] as const)("don't resurrect deleted values: %s", async (_, count, options, more) => {
     const { visit, cutOff, passMinutes, settle } = await deploy(count, options)
+    // A new cache would wait for the server that's cut off.
+    await visit((cache) => cache.start())
     const heal = cutOff(0)
     await visit(async (cache) => {
       await fill(cache)
