@@ -1,9 +1,10 @@
 /** Validates the options of `cache.with`. */
 import type { CallOptions } from '../api/options.js'
-import { checkConsistency } from './consistency.js'
 import { parseFiniteWait } from './duration.js'
 import { valid } from './invalid.js'
 import { checkKnownOptions } from './option-checks.js'
+
+const LEVELS: readonly unknown[] = [undefined, 'one', 'quorum', 'all']
 
 /** The settings of a view. */
 export interface CheckedCallOptions extends Omit<CallOptions, 'timeout'> {
@@ -21,7 +22,7 @@ export function checkCallOptions(options: CallOptions, before: CheckedCallOption
   checkKnownOptions(options, ['signal', 'timeout', 'consistency'], 'cache.with')
   const { signal, timeout, consistency } = options
   valid(signal === undefined || typeof signal?.addEventListener === 'function', 'signal', 'an AbortSignal', signal)
-  checkConsistency(options)
+  valid(LEVELS.includes(consistency), 'consistency', "'one', 'quorum' or 'all'", consistency)
   return {
     signal: signal ?? before.signal,
     timeout: timeout === undefined ? before.timeout : parseFiniteWait(timeout, 'timeout'),

@@ -24,7 +24,7 @@ function callsWith(cache: Cache, key: string): Promise<unknown>[] {
 
 describe.each([
   ['in memory', () => createCache(), [undefined, '']],
-  ['on SQLite', () => createCache(tempPath()), [undefined, '']],
+  ['on SQLite', () => createCache(tempPath()), [undefined, '', 'half \ud800']],
 ])('%s', (_, open, keys) => {
   it("an invalid key's error has the caller in its stack, at Node.js's default limit", async () => {
     const before = Error.stackTraceLimit
