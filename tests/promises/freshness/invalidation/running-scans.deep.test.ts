@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { describe, expect, it } from 'vitest'
 import { type openCache, openCacheWithFixedIds } from '#kit/clients/open-cache.js'
 import { SINGLE_COPY } from '#kit/clients/single-copy.js'
-import { openLink, setSpeed } from '#kit/faults/slow-link.js'
+import { openLink } from '#kit/faults/slow-link.js'
 import { requireRedis, startRedisServer } from '#kit/servers/redis-server.js'
 import { command } from '#kit/servers/redis-topologies.js'
 
@@ -79,12 +79,12 @@ describe.runIf(requireRedis())('nothing escapes', () => {
     'a deleteByPrefix on %s, 400 ms from its client',
     async (_, length) => {
       const servers = await Promise.all(Array.from({ length }, () => startRedisServer()))
-      const links = await Promise.all(servers.map((server) => openLink(server)))
+      const links = await Promise.all(servers.map((server) => openLink(server, { roundTrip: 400 })))
       const cache = openCacheWithFixedIds(servers, { operationTimeout: 20 })
       const deleter = openCacheWithFixedIds(links, { operationTimeout: 20 })
       await cache.set('bystander', 'value')
-      await deleter.start()
-      for (const link of links) setSpeed(link, { roundTrip: 400 })
+      // Until the client has measured the links, it can take a server for down, and then `deleteByPrefix` rejects.
+      for (let i = 0; i < 5; i++) await deleter.deleteByTag('warm-up')
       const remove = () => deleter.deleteByPrefix('shop:')
       // Without a pause, rotations would leave tombstones faster than the distant client can scan them.
       const tokens = await validTokens(cache, remove, 200)
