@@ -104,6 +104,18 @@ export class Users {
   }
 }
 
+export class Repository<Row extends { id: number }> {
+  @withCache(cache)
+  async find(_id: number): Promise<Row | null> {
+    return null
+  }
+
+  @cachePut((self, row) => entryOf(self, 'find', row.id))
+  async save(row: Row): Promise<Row> {
+    return row
+  }
+}
+
 export const rename: (id: number, name: string) => Promise<string> = cacheEvict((_self, id: number) =>
   entryOf(findUser, id),
 )(async (_id: number, name: string) => name)

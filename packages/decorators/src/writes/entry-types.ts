@@ -16,9 +16,14 @@ interface Memoized<F = unknown> {
   keyOf(...args: never): string
 }
 
-/** What follows the first argument of `entryOf`. It's one signature, because overloads give confusing compiler errors. */
+/**
+ * What follows the first argument of `entryOf`. It's one signature, because overloads give confusing compiler errors.
+ * For a misspelled name, `M` is every member, whose arguments would only clutter that error.
+ */
 export type CallOf<O, M> =
-  O extends Memoized<infer F> ? EntryArguments<F> : [method: M, ...args: EntryArguments<MemberOf<O, M>>]
+  O extends Memoized<infer F>
+    ? EntryArguments<F>
+    : [method: M, ...args: MemberIn<O> extends M ? unknown[] : EntryArguments<MemberOf<O, M>>]
 
 /** The name of a method or getter, or the method itself. */
 export type MemberIn<O> = CachedNames<O> | ((...args: never) => Promise<unknown>)
@@ -26,7 +31,8 @@ export type MemberIn<O> = CachedNames<O> | ((...args: never) => Promise<unknown>
 export type ResultOfCall<O, M> = Resolved<O extends Memoized<infer F> ? F : MemberOf<O, M>>
 
 type MemberOf<O, M> = M extends keyof O ? O[M] : M
-type Resolved<F> = Awaited<F extends AnyFunction ? ResultOf<F> : F>
+/** Unlike `Awaited`, this also resolves in a generic class. */
+type Resolved<F> = F extends Promise<infer R> | ((...args: never) => Promise<infer R>) ? R : ResultOf<F>
 
 /** The arguments of a function, with none optional. A getter has none. */
 type EntryArguments<F> = F extends AnyFunction ? Explicit<ArgumentsOf<F> | EarlierArguments<F>> : []

@@ -1,5 +1,5 @@
 /** A deploy adds `tags` or `resultTags` to a memoized function, and both versions run for a while. */
-import type { Cache } from '@mtaio/core'
+import { type Cache, TTLCache } from '@mtaio/core'
 import { cachePut, memoize } from '@mtaio/decorators'
 import { describe, expect, it, vi } from 'vitest'
 import { cachePairs } from '#kit/clients/cache-pairs.js'
@@ -20,8 +20,17 @@ function database() {
   }
 }
 
-// A deploy empties a cache in memory.
 const shared = cachePairs().filter(([name]) => ['in a file', 'on Redis'].includes(name))
+
+it('in memory, a reader with `tags` also misses a result without them, as after a hot reload', async () => {
+  const cache = new TTLCache()
+  const { row, query, untagged } = database()
+  await untagged(cache)(7)
+  row.name = 'Grace'
+  await cache.deleteByTag('users')
+  const find = memoize(cache, query, { namespace: 'find', keyThis: null, tags: ['users'] })
+  expect([await find(7), await find(7), query.mock.calls.length]).toEqual([{ name: 'Grace' }, { name: 'Grace' }, 2])
+})
 
 describe.each(shared)('a deploy that adds `tags`, %s', (_, open) => {
   it.each([7, 'ada'])("reloads the result for %o that `deleteByTag` couldn't reach", async (id) => {

@@ -33,7 +33,7 @@ const read = (cache: Cache<any>) => Promise.all(KEYS.map((key) => cache.get(key)
 describe.runIf(requireRedis())('after a crash to a snapshot', () => {
   async function deploy(options = {}) {
     const server = await startRestartable()
-    const cache = openCache([server], { ...OPTIONS, ...options })
+    const cache: Cache<any> = openCache([server], { ...OPTIONS, ...options })
     await store(cache)
     const newClient = (): Cache<any> => openCache([server], OPTIONS)
     return { server, cache, newClient, save: () => command(server, 'SAVE') }
