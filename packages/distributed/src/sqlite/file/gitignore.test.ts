@@ -48,6 +48,9 @@ it.each([
   ['1.x', '# Created by mtaio\n/.gitignore\n/*-shm\n/secret'],
   ['2.0.0', '# Created by mtaio\n/.gitignore\n/*-shm\n/*-guard\n/secret\n'],
   ['2.0.0, saved on Windows', '# Created by mtaio\r\n/.gitignore\r\n/*-shm\r\n/*-guard\r\n/secret\r\n'],
+  ['2.0.0, saved with a BOM', '\ufeff# Created by mtaio\n/.gitignore\n/*-shm\n/*-guard\n/secret\n'],
+  ['2.0.0, with spaces after the patterns', '# Created by mtaio\n/.gitignore\n/*-shm \n/*-guard  \n/secret \n'],
+  ['2.0.0, with a space after the header', '# Created by mtaio \n/.gitignore\n/*-shm\n/*-guard\n/secret\n'],
 ])("replaces the wildcards from %s, but still ignores open caches and the user's additions", async (_, text) => {
   const { open, write, ignored } = createProject()
   for (const name of ['coast', 'coast-guard', 'notes-shm', 'secret']) write(`data/${name}`)

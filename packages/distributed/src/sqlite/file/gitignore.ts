@@ -34,13 +34,18 @@ export function addToGitignore(realPath: string): void {
   try {
     const text = fs().readFileSync(path, 'utf8')
     const lines = text.replace(/\r?\n$/, '').split(/\r?\n/)
-    if (lines[0] !== HEADER) return
-    const missing = patternsFor(basename(realPath)).filter((pattern) => !lines.includes(pattern))
-    const kept = lines.filter((line) => !WILDCARDS.includes(line))
+    // An editor may have added a byte order mark or trailing spaces, which Git ignores. `trim` removes both.
+    if (lines[0]?.trim() !== HEADER) return
+    const patterns = lines.map((line) => line.trimEnd())
+    const missing = patternsFor(basename(realPath)).filter((pattern) => !patterns.includes(pattern))
+    const kept = lines.filter((line) => !WILDCARDS.includes(line.trimEnd()))
     if (kept.length < lines.length) {
       // Other caches in the folder have relied on the wildcards. The rest add themselves when they're opened.
       const others = openDatabasesIn(folder).flatMap(patternsFor)
-      replaceFile(path, toText([...kept, ...new Set([...missing, ...others.filter((each) => !kept.includes(each))])]))
+      replaceFile(
+        path,
+        toText([...kept, ...new Set([...missing, ...others.filter((each) => !patterns.includes(each))])]),
+      )
     } else if (missing.length > 0) {
       // Append, because another process may be adding its own cache.
       fs().appendFileSync(path, (text.endsWith('\n') ? '' : '\n') + toText(missing))
