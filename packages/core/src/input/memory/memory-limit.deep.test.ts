@@ -11,6 +11,11 @@ const HELPERS = `
     for (let at = 0; at < count; at++) target[keyAt(at)] = true
     return target
   }
+  const withFields = (target, count, text, fieldsOf = () => target) => {
+    for (let at = 0; at < count; at++) fieldsOf(target).set('field' + at, text())
+    return target
+  }
+  const read = (url) => (url.searchParams.get('a1'), url)
   const used = (formatter, ...args) => (formatter.format(...args), formatter)
 `
 
@@ -56,6 +61,14 @@ it.each([
   ['ten short codes as keys', 'assign({}, 10, code)'],
   ['100 short codes as keys, parsed', 'JSON.parse(JSON.stringify(assign({}, 100, code)))'],
   ['the same 50 codes as keys', "assign({}, 50, (at) => 'c' + at)"],
+  ['a URL whose query was built', 'withFields(new URL("https://example.com/s"), 6, code, (url) => url.searchParams)'],
+  [
+    'a URL whose query was read',
+    "read(new URL('https://example.com/?' + times(20, (at) => 'a' + at + '=' + code()).join('&')))",
+  ],
+  ['a URL without a query', "new URL('https://example.com/posts/' + code())"],
+  ['a form with short fields', 'withFields(new FormData(), 10, code)'],
+  ['a form with a long field', 'withFields(new FormData(), 1, () => times(300, code).join())'],
   ['a row', "JSON.parse(JSON.stringify({ id, name: 'user ' + code() + code(), isActive: true }))"],
 ])('a full cache is within a factor of two of its limit, with %s in each value', async (_, create) => {
   expect(await memoryPerLimit(create, 4, 'heapUsed + arrayBuffers')).toSatisfy(isWithinTwofold)

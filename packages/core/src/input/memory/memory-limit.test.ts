@@ -7,9 +7,16 @@ import { memoryLimit, TTLCache } from '../../index.js'
 const megabyte = new Uint8Array(1_000_000)
 const text = 'x'.repeat(1_000_000)
 
+function formWith(file: File): FormData {
+  const form = new FormData()
+  form.set('upload', file)
+  return form
+}
+
 it.each([
   ['a Blob', () => new Blob([megabyte])],
   ['a File', () => new File([megabyte], 'photo.jpg')],
+  ['a form with a file', () => formWith(new File([megabyte], 'photo.jpg'))],
   ['an object with a Blob', () => ({ status: 200, body: new Blob([megabyte]) })],
   ['a SharedArrayBuffer', () => new SharedArrayBuffer(megabyte.length)],
 ])('counts the bytes of %s toward the limit', (_, create) => {

@@ -6,8 +6,12 @@ import { sizeOfLeaf, sizeOfString } from './leaf-size.js'
 
 /** Bytes for the offsets of a parsed URL's parts. */
 const URL_PARTS = 150
-/** Bytes for the record of one header or query parameter, excluding its text. */
+/** Bytes for the record of one header, query parameter, or form field, excluding its text. */
 const PAIR = 80
+/** Bytes for a form, or for a URL's `searchParams`, with the spare capacity of its list. */
+const PAIR_LIST = 200
+/** Bytes for a parameter in a URL's `searchParams`: two pointers and two string headers. */
+const PARAMETER = 56
 /** Bytes outside the heap for any Temporal object. On Node.js 26, they range from 240 to 340. */
 const TEMPORAL = 280
 /** Bytes for a regular expression that has run, and for the machine code of each character in its source. */
@@ -32,7 +36,10 @@ interface BuiltIn {
   readonly size?: number
   readonly byteLength?: number
   readonly href?: string
+  readonly search?: string
 }
+
+type Pairs = Iterable<[string, string | BuiltIn]>
 
 export function nativeSizeOf(node: BuiltIn): number {
   if (node instanceof RegExp) return REGEXP + REGEXP_CHARACTER * node.source.length
@@ -40,15 +47,26 @@ export function nativeSizeOf(node: BuiltIn): number {
   const type = Symbol.toStringTag in node && node[Symbol.toStringTag]
   if (typeof type !== 'string') return 0
   if (type.startsWith('Temporal.')) return TEMPORAL
-  if (type === 'URL') return URL_PARTS + sizeOfLeaf(node.href)
-  if (type === 'Headers' || type === 'URLSearchParams') return sizeOfPairs(node as Iterable<[string, string]>)
+  if (type === 'URL') return URL_PARTS + sizeOfLeaf(node.href) + sizeOfParsedQuery(node.search)
+  if (type === 'FormData') return PAIR_LIST + sizeOfPairs(node as Pairs)
+  if (type === 'Headers' || type === 'URLSearchParams') return sizeOfPairs(node as Pairs)
   const hasBytes = type === 'Blob' || type === 'File' || type === 'SharedArrayBuffer'
   if (hasBytes) return Number(node.size ?? node.byteLength) || 0
   return TYPICAL.get(type) ?? (type.startsWith('Intl.') ? OTHER_INTL : 0)
 }
 
-function sizeOfPairs(pairs: Iterable<[string, string]>): number {
+/**
+ * A URL keeps a second, parsed copy of its query once `searchParams` has been read. Checking for that copy would create
+ * it, and any reader can do so later, so it's always counted.
+ */
+function sizeOfParsedQuery(search: string | undefined): number {
+  return search ? PAIR_LIST + PARAMETER * search.split('&').length + search.length : 0
+}
+
+function sizeOfPairs(pairs: Pairs): number {
   let size = 0
-  for (const [name, value] of pairs) size += PAIR + sizeOfString(name) + sizeOfString(value)
+  for (const [name, value] of pairs) {
+    size += PAIR + sizeOfString(name) + (typeof value === 'string' ? sizeOfString(value) : nativeSizeOf(value))
+  }
   return size
 }
