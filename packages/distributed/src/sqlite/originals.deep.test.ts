@@ -262,3 +262,19 @@ describe('a write that follows a read', () => {
     await deletion
   })
 })
+
+it.each([
+  [600, 600],
+  [900, 2000],
+])('locks work after sessions with a TTL of %i seconds and %i bytes have filled the file', async (ttl, bytes) => {
+  const { path, open } = sharedFile()
+  const [cache, other] = [open(), open()]
+  await fill(sessionsOf(cache), bytes, ttl)
+  await fill(other.namespace('counters', { originals: true }), 100, 60)
+  for (const each of [cache, other, cache.namespace('tenant')]) {
+    const runs = numbered('job ', 100).map((key, at) => withLock(each, key, () => at, { ttl: at % 2 ? '30s' : '1h' }))
+    expect(await Promise.all(runs)).toHaveLength(100)
+  }
+  await expect(sessionsOf(cache).set('late', 's'.repeat(50_000), ttl)).rejects.toMatchObject(FULL)
+  expect(bytesOnDisk(path)).toBeLessThan(1.3 * MAX_BYTES)
+})

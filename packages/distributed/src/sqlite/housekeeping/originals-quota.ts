@@ -22,11 +22,15 @@ const SHARES = {
   longLived: 0.9,
   /** Updates that enlarge an entry. Users who are logged in can continue for a while after logins start to fail. */
   growth: 0.95,
-  /** New locks and rate-limit counters, which must keep working when sessions fill the file. */
+  /** New entries that expire soon, such as rate-limit counters, which should outlast a flood of sessions. */
   shortLived: 1.05,
   /** Growth that's small enough to use the slack. */
   slack: 1.1,
+  /** Locks. A TTL can't tell them from brief sessions, so they're recognized by their namespace. */
+  lock: 1.2,
 }
+/** Matches the stored keys in the namespaces that `withLock` opens, at any depth. */
+const LOCK_KEY = /^[^:]*\/lock(-request)?\/:/
 /** The longest lifetime of a short-lived original, in ms. It's a common window for rate limits. */
 const SHORT_LIFE = 15 * 60_000
 /**
@@ -44,7 +48,7 @@ type Limit = keyof typeof SHARES
 
 export class OriginalsQuota {
   /** The bytes that can be stored before the next measurement. */
-  readonly #allowance: Record<Limit, number> = { longLived: 0, growth: 0, shortLived: 0, slack: 0 }
+  readonly #allowance: Record<Limit, number> = { longLived: 0, growth: 0, shortLived: 0, slack: 0, lock: 0 }
   /** The unused part of `SLACK`. */
   #slack = SLACK
   #refusal = { excess: 0, at: Number.NEGATIVE_INFINITY }
@@ -58,7 +62,7 @@ export class OriginalsQuota {
   /** Returns the error to reject a write with, or `undefined` if its rows fit. Call it in a write transaction. */
   check(database: Database, rows: readonly NewRow[], now: number): CacheConnectionError | undefined {
     let bytes = 0
-    let limit: Limit = 'shortLived'
+    let limit: Limit = 'lock'
     for (const row of rows) {
       const demand = demandOf(database, row, now)
       if (demand.bytes <= 0) this.#slack = Math.min(SLACK, this.#slack - demand.bytes)
@@ -106,13 +110,18 @@ export class OriginalsQuota {
 
 /** Returns how many bytes a write adds, which is negative if the entry shrinks, and the limit that applies to them. */
 function demandOf(database: Database, row: NewRow, now: number): { bytes: number; limit: Limit } {
-  const limitIfNew = row.keptUntil > now + SHORT_LIFE ? 'longLived' : 'shortLived'
+  const limitIfNew = limitOfNew(row, now)
   const old = database.sql('SELECT length(record), kept_until FROM entries WHERE key = ?')
   const [length, keptUntil] = old.get<[number, number | null]>(row.key) ?? []
   if (length === undefined) return { bytes: row.bytes, limit: limitIfNew }
-  // Taking over an expired lock reuses its row, but isn't growth, even if the new holder's token is longer.
+  // Replacing an expired entry reuses its row, but isn't growth.
   const hasExpired = (keptUntil ?? Number.POSITIVE_INFINITY) <= now
-  return { bytes: row.record.length - length, limit: hasExpired ? limitIfNew : 'growth' }
+  return { bytes: row.record.length - length, limit: hasExpired || limitIfNew === 'lock' ? limitIfNew : 'growth' }
+}
+
+function limitOfNew({ key, keptUntil }: NewRow, now: number): Limit {
+  if (LOCK_KEY.test(key)) return 'lock'
+  return keptUntil > now + SHORT_LIFE ? 'longLived' : 'shortLived'
 }
 
 function fullError(path: string): CacheConnectionError {
