@@ -6,6 +6,7 @@ import { SessionStore, type SessionStoreOptions } from '@mtaio/core/express-sess
 import express from 'express'
 import session from 'express-session'
 import { describe, expect, it } from 'vitest'
+import { openFile, tempPath } from '#kit/clients/cache-files.js'
 import { Gate, listen } from './listen.js'
 import { KINDS, sharedCaches, twoReplicas } from './shared-cache.js'
 
@@ -28,7 +29,7 @@ async function serve(cache: Cache, { gate = new Gate(), resave = false, options 
   app.use(session({ store, secret: 'test', resave, saveUninitialized: false, cookie: { maxAge: 3_600_000 } }))
   app.use(async ({ path, session, query }: any, response) => {
     if ('slow' in query) await gate.pass()
-    if (path === '/login') session.user = 'ada'
+    if (path === '/login') session.user = query.user ?? 'ada'
     if (path === '/change') session.cart = query.item
     if (path === '/remember') session.cookie.maxAge = 30 * 86_400_000
     if (path === '/forget') delete session.user
@@ -114,6 +115,70 @@ describe.each(KINDS)('express-session over %s', (kind) => {
     })
   })
 
+  it.each(['/forget', '/null', '/false'])('a slow save is discarded after %s and another login', async (logout) => {
+    const [one, two] = await open(kind)
+    const gate = new Gate()
+    const [first, second] = [await serve(one, { gate }), await serve(two)]
+    const cookie = await first.login()
+    // An earlier logout must not be mistaken for the one that follows.
+    for (const path of [logout, '/login']) await first.read(path, cookie)
+    const slow = first.read('/change?item=rice&slow', cookie)
+    await gate.reached
+    for (const path of [logout, '/login?user=bob', '/remember', '/change?item=jam']) await second.read(path, cookie)
+    gate.open()
+    await slow
+    expect([await first.read('/', cookie), await second.read('/', cookie)]).toEqual(['bob jam', 'bob jam'])
+  })
+
+  describe('the record of cleared fields', () => {
+    async function loggedIn() {
+      const [one, two] = await open(kind)
+      const [first, second] = [one, two].map((cache) => promised(new SessionStore(cache))) as any[]
+      await first.set('a', lasting(60_000))
+      const change = async (fields: object) => second.set('a', Object.assign(await second.get('a'), fields))
+      return { cache: one, first, change }
+    }
+
+    it('is hidden from `get` and `all`', async () => {
+      const { cache, first, change } = await loggedIn()
+      await change({ user: undefined })
+      const store = new SessionStore(cache)
+      const all: any = await promisify(store.all.bind(store))()
+      expect([Reflect.ownKeys(await first.get('a')), Reflect.ownKeys(all.a)]).toEqual([['cookie'], ['cookie']])
+    })
+
+    it("doesn't discard a save because of earlier logouts, or a field that the request never saw", async () => {
+      const { first, change } = await loggedIn()
+      for (const user of [undefined, 'bob']) await change({ user })
+      const slow = await first.get('a')
+      for (let round = 0; round < 20; round++) for (const message of ['saved', undefined]) await change({ message })
+      await first.set('a', Object.assign(slow, { cart: 'tea' }))
+      expect(await first.get('a')).toMatchObject({ user: 'bob', cart: 'tea' })
+    })
+
+    it("discards only the save from before a logout, and keeps the next user's", async () => {
+      const { first, change } = await loggedIn()
+      const slow = await first.get('a')
+      await change({ user: undefined })
+      const visitor = await first.get('a')
+      await first.set('a', Object.assign(visitor, { user: 'bob' }))
+      await first.set('a', Object.assign(slow, { cart: 'tea' }))
+      expect((await first.get('a')).user).toBe('bob')
+      await first.set('a', Object.assign(visitor, { page: 2 }))
+      expect(await first.get('a')).toEqual({ cookie: expect.anything(), user: 'bob', page: 2 })
+    })
+
+    it('stays small, and still protects a logout that it no longer lists', async () => {
+      const { cache, first, change } = await loggedIn()
+      const slow = await first.get('a')
+      for (const user of [undefined, 'bob']) await change({ user })
+      for (let at = 0; at < 60; at++) await change({ [`nonce${at}`]: true, [`nonce${at - 1}`]: undefined })
+      await first.set('a', Object.assign(slow, { cart: 'tea' }))
+      expect((await first.get('a')).user).toBe('bob')
+      expect((await cache.namespace<string>('session').get('a'))!.length).toBeLessThan(500)
+    })
+  })
+
   it("a request's later saves are discarded too, even if they clear a field that only it had set", async () => {
     const [first, second] = (await open(kind)).map((cache) => promised(new SessionStore(cache))) as any[]
     await first.set('a', lasting(60_000))
@@ -186,4 +251,19 @@ it('while one of two servers is down, a save is stored and does not undo a logou
   await Promise.all([store.set('a', loaded), store.destroy('a')])
   await store.set('a', loaded)
   expect(await store.get('a')).toBeNull()
+})
+
+it('a logout that clears a field works even if a full SQLite file has no room to record it', async () => {
+  const store = promised(new SessionStore(openFile(tempPath(), { maxBytes: '1mb' })))
+  const field = 'authenticatedUserOfTheCurrentOrganization'
+  const session = (): object => ({ ...lasting(600_000), [field]: 1, notes: 'n'.repeat(2000) })
+  let count = 0
+  const filling = async () => {
+    for (; count < 2000; count++) await store.set(`${count}`, session())
+  }
+  await expect(filling()).rejects.toMatchObject({ code: 'FULL' })
+  for (let id = 0; id < count; id++) {
+    await store.set(`${id}`, Object.assign(await store.get(`${id}`), { [field]: null }))
+    expect((await store.get(`${id}`))[field]).toBeNull()
+  }
 })

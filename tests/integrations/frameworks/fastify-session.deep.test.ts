@@ -33,7 +33,8 @@ function serve(plugin: string, cache: Cache, maxAge: number | undefined, gate = 
     }
     if (params['*'] === 'rename') session.user = 'grace'
     if (params['*'] === 'forget') delete session.user
-    if (params['*'] === 'sign-in') session.user = 'ada'
+    if (params['*'] === 'sign-in') session.user = query.user ?? 'ada'
+    if (params['*'] === 'show') return JSON.stringify(session)
     if (params['*'] === 'logout') await session.destroy()
     return request.session?.user ?? 'nobody'
   })
@@ -87,7 +88,23 @@ describe.each(KINDS)('a logout with `delete session.user` on %s', (kind) => {
     await visit(first, '/sign-in')
     expect(await visit(second, '/')).toBe('ada')
     const { value: json } = await caches[0].namespace<string>('session').values().next()
-    expect(Object.keys(JSON.parse(json)).sort()).toEqual(['__fastifySessionMetadata', 'cookie', 'user'])
+    expect(JSON.parse(json)).not.toHaveProperty('__mtaioLoaded')
+    const shown = JSON.parse(await visit(second, '/show'))
+    expect(Object.keys(shown).sort()).toEqual(['__fastifySessionMetadata', 'cookie', 'user'])
+  })
+
+  it("isn't undone by a slow save after another user has logged in without `regenerate`", async () => {
+    const gate = new Gate()
+    const caches = await open(kind)
+    const [first, second] = [serve(CURRENT, caches[0], 3_600_000, gate), serve(CURRENT, caches[1], 3_600_000)]
+    const visit = openBrowser()
+    await visit(first, '/login')
+    const slow = visit(first, '/rename?slow')
+    await gate.reached
+    for (const path of ['/forget', '/sign-in?user=bob', '/']) await visit(second, path)
+    gate.open()
+    await slow
+    expect(await visit(second, '/')).toBe('bob')
   })
 })
 
