@@ -10,6 +10,7 @@ const EXPECTED = [
   /^loading 'foreign' in the namespace/,
   /^a load has blocked its key/,
   /^close\(\) canceled a background refresh/,
+  /^each caller that waited for .* runs it again/,
   // Tests of failures without an error listener.
   /^verifyHits could not check the hit on 'a'/,
   /^the lock had expired or was removed when its function ended/,

@@ -2,8 +2,9 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type Cache, TTLCache } from '@mtaio/core'
 import { memoize } from '@mtaio/decorators'
-import type { CreateCacheOptions } from '@mtaio/distributed'
-import { describe, expect, it, vi } from 'vitest'
+import { type CreateCacheOptions, createCache } from '@mtaio/distributed'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
+import { tempPath } from '#kit/clients/cache-files.js'
 import { BACKENDS, startBackend } from '#kit/clients/every-backend.js'
 import { onOneServer } from '#kit/simulated/one-server.js'
 
@@ -29,6 +30,27 @@ async function visit(get: (visitor: number) => Promise<any>): Promise<Set<number
   for (const [visitor, result] of results.entries()) result.seenBy.push(visitor)
   return new Set(results.map(({ seenBy }) => seenBy.length))
 }
+
+/** Everything that a program could observe about a value's properties. */
+function describeAll(value: any): unknown {
+  if (Object(value) !== value) return value
+  if (value instanceof Map || value instanceof Set) return [...value].map(describeAll)
+  const properties = Reflect.ownKeys(value).map((name) => {
+    const { value: child, ...attributes } = Object.getOwnPropertyDescriptor(value, name)!
+    return [name, attributes, describeAll(child)]
+  })
+  return { properties, isExtensible: Object.isExtensible(value) }
+}
+
+/** Collects the warnings about repeated loads until the test ends. */
+function recordWarnings(): () => string[] {
+  const spy = vi.spyOn(process, 'emitWarning').mockImplementation(() => {})
+  onTestFinished(() => spy.mockRestore())
+  return () => spy.mock.calls.map((call) => JSON.stringify(call)).filter((text) => text.includes('MTAIO_REPEATED_LOAD'))
+}
+
+const hide = <O extends object>(target: O, name: PropertyKey, value: unknown): O =>
+  Object.defineProperty(target, name, { value })
 
 const ONLY_ITSELF = new Set([1])
 const EVERYONE = new Set([VISITORS])
@@ -59,6 +81,31 @@ describe.each(BACKENDS.filter((backend) => backend !== 'two Redis servers'))('on
     const find = memoize(cache, (_id: number) => findPost(), { namespace: 'find', ...options })
     expect(await visit(() => find(7))).toEqual(ONLY_ITSELF)
     expect(findPost).toHaveBeenCalledTimes(VISITORS)
+  })
+
+  it.each<[string, () => object]>([
+    ['is frozen', () => Object.freeze({ seenBy: [] })],
+    ['has frozen parts', () => ({ seenBy: [], rows: Object.freeze([Object.freeze({ id: 1 }), Object.seal({})]) })],
+    ['has a hidden request ID', () => hide({ seenBy: [] }, '_request_id', 'r1')],
+    ['has a hidden object', () => hide({ seenBy: [] }, Symbol.for('meta'), hide({ tries: [1] }, 'id', 2))],
+    ['has such parts in a Map', () => ({ seenBy: [], map: new Map([[Object.freeze({}), hide([1], 'total', 9)]]) })],
+  ])('callers share one load, and get equal copies, of an unstored result that %s', async (_, create) => {
+    const cache = await open()
+    const warnings = recordWarnings()
+    for (const [at, options] of [{ unless: () => true }, { ttl: () => 0 }].entries()) {
+      const load = loaderOf(cache, create)
+      const find = memoize(cache, () => load(), { namespace: `find${at}`, ...options })
+      // The loading caller changes its result before the others get theirs.
+      const check = async () => {
+        const result: any = await find()
+        expect(describeAll(result)).toEqual(describeAll(create()))
+        result.seenBy.push('me')
+        result[Symbol.for('meta')]?.tries.push(2)
+      }
+      await Promise.all(Array.from({ length: VISITORS }, check))
+      expect(load).toHaveBeenCalledOnce()
+    }
+    expect(warnings()).toEqual([])
   })
 
   it('each caller of getOrSetMany loads its keys in one batch', async () => {
@@ -122,3 +169,44 @@ it('under steady traffic, each call loads once, and waits for at most two loads'
     expect(load).toHaveBeenCalledTimes(300)
     expect(Math.max(...calls.map(({ waited }) => waited))).toBeLessThan(450)
   }))
+
+describe.each([
+  ['in memory', 'memory'],
+  ['in SQLite', 'sqlite'],
+])('the warning about repeated loads %s', (_, name) => {
+  async function open(options?: CreateCacheOptions) {
+    const cache = createCache(name === 'memory' ? undefined : `file:${tempPath()}`, options)
+    onTestFinished(() => cache.close())
+    const errors: unknown[] = []
+    cache.on('error', (error) => void errors.push(error))
+    return { cache, errors, warnings: recordWarnings() }
+  }
+
+  it("appears once per function, only if callers overlap, and doesn't show arguments", async () => {
+    const { cache, errors, warnings } = await open()
+    const load = loaderOf(cache, () => new Post())
+    const find = memoize(cache, (_token: string) => load(), { namespace: `${name}Find`, unless: () => true })
+    await find('secret')
+    expect(warnings()).toEqual([])
+    for (const token of ['secret a', 'secret b']) await visit(() => find(token))
+    expect(warnings()).toEqual([expect.stringMatching(new RegExp(`${name}Find.*Post.*copyOnRead`))])
+    expect([warnings()[0]!.includes('secret'), errors]).toEqual([false, []])
+  })
+
+  it("doesn't show a key from an originals namespace", async () => {
+    const { cache, warnings } = await open()
+    const load = loaderOf(cache, () => Object.defineProperty({ seenBy: [] }, name, { get: () => 1 }))
+    const tokens = cache.namespace('tokens', { originals: true })
+    await visit(() => tokens.getOrSet('secret', ({ noStore }) => noStore() ?? load()))
+    expect(warnings()).toEqual([expect.not.stringContaining('secret')])
+  })
+
+  it.each([{}, { classes: { Other: class {} } }])('is left out if an event reports the value: %j', async (options) => {
+    const { cache, errors, warnings } = await open(options)
+    const load = loaderOf(cache, () => new Post())
+    const unless = () => 'classes' in options
+    const find = memoize(cache, () => load(), { namespace: `${name}Reported`, unless })
+    await visit(() => find())
+    expect([errors.length > 0, warnings()]).toEqual([true, []])
+  })
+})

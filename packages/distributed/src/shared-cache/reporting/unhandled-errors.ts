@@ -1,7 +1,7 @@
-/** Turns the errors that no `'error'` listener receives into process warnings. */
+/** Turns the problems that no `'error'` listener receives into process warnings. */
 import { warn, withoutArguments } from '@mtaio/core/engine'
 import { CacheSerializationError, CacheValueError } from '@mtaio/exceptions'
-import { Refusal } from '../../codec/refusal.js'
+import { messageOf, Refusal } from '../../codec/refusal.js'
 
 /** Limits the warnings about values, because each key may have a different prefix, such as a username. */
 const MAX_SOURCES = 10
@@ -18,19 +18,37 @@ export function warnOfUnhandled(error: unknown): void {
   )
 }
 
+/**
+ * Warns once per function that callers repeat its load. It isn't an `'error'` event, because no operation has failed.
+ *
+ * @param key - Omit it if it may be a secret.
+ */
+export function warnOfRepeatedLoad(key: string | undefined, error: unknown): void {
+  const cause = error instanceof CacheSerializationError ? error.cause : error
+  // The error for an oversized value has no cause, and its message contains the key.
+  const reason = cause instanceof CacheValueError ? 'it is too large' : messageOf(cause)
+  const subject = key === undefined ? 'a load' : withoutArguments(`the load of '${key}'`, key)
+  warn(
+    `repeated load ${sourceOf(key, cause)}`,
+    `each caller that waited for ${subject} runs it again, because its result can't be copied: ${reason}. To share one load, return plain data, or pass copyOnRead: false to the cache if nobody changes the result`,
+    'MTAIO_REPEATED_LOAD',
+  )
+}
+
 /** Whether the error is about one entry, rather than about the store. */
 export function isAboutValue(error: unknown): error is CacheSerializationError | CacheValueError {
   return error instanceof CacheSerializationError || error instanceof CacheValueError
 }
 
-/**
- * Identifies the function behind an unstorable value by its key prefix and the problem, because each function needs its
- * own fix. Returns `''` for other errors.
- */
+/** Identifies the function behind an unstorable value. Returns `''` for other errors. */
 function sourceOfValue(error: unknown): string {
-  if (!isAboutValue(error)) return ''
-  const prefix = /^[^:]*:/.exec(error.key ?? '')?.[0] ?? ''
-  const reason = error.cause instanceof Refusal ? error.cause.reason : ''
+  return isAboutValue(error) ? sourceOf(error.key, error.cause) : ''
+}
+
+/** Identifies a function by its key prefix and its value's problem, because each function needs its own fix. */
+function sourceOf(key: string | undefined, cause: unknown): string {
+  const prefix = /^[^:]*:/.exec(key ?? '')?.[0] ?? ''
+  const reason = cause instanceof Refusal ? cause.reason : ''
   // Leave out IDs, because one function may have a prefix per tenant.
   const source = (prefix + reason).replace(NUMBERS_AND_UUIDS, '')
   if (knownSources.size < MAX_SOURCES) knownSources.add(source)
