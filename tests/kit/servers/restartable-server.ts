@@ -4,22 +4,23 @@ import { IN_MEMORY, startRedisServer, temporaryFolder } from './redis-server.js'
 
 export interface RestartableServer {
   readonly port: number
-  /** Kills the server. It comes back with whatever it has saved. */
-  restart(): Promise<void>
+  /** Kills the server. It comes back with whatever it has saved, and with the `extraArgs`, if any. */
+  restart(...extraArgs: string[]): Promise<void>
 }
 
 export async function startRestartable(): Promise<RestartableServer> {
   const args = [...IN_MEMORY, '--dir', temporaryFolder()]
   let running = await startRedisServer({ args })
   const { port } = running
-  const restart = async (): Promise<void> => {
+  const restart = async (...extraArgs: string[]): Promise<void> => {
     await running.kill()
-    running = await startRedisServer({ args, port })
+    running = await startRedisServer({ args: [...args, ...extraArgs], port })
   }
   return { port, restart }
 }
 
 export interface DurableServer extends RestartableServer {
+  restart(): Promise<void>
   /** Ends the server with SIGKILL. */
   kill(): Promise<void>
   /** Starts a killed server from its append-only file, or from a `backUp` of it. */

@@ -1,10 +1,12 @@
 /** A running client repeats its recent removals on a server that may have lost them. */
+import { setTimeout as delay } from 'node:timers/promises'
 import type { Cache } from '@mtaio/core'
+import { systemClock } from '@mtaio/core/engine'
 import { DistributedCache } from '@mtaio/distributed'
 import { describe, expect, it, vi } from 'vitest'
 import { openCache } from '#kit/clients/open-cache.js'
 import { FaultProxy } from '#kit/faults/fault-proxy.js'
-import { closeAfterTest, requireRedis, startRedisServer } from '#kit/servers/redis-server.js'
+import { closeAfterTest, freePort, requireRedis, startRedisServer } from '#kit/servers/redis-server.js'
 import { command, startSentinels } from '#kit/servers/redis-topologies.js'
 import { startRestartable } from '#kit/servers/restartable-server.js'
 import { ALL_BYSTANDERS, countBystanders, storeBystanders } from '#kit/simulated/bystanders.js'
@@ -29,6 +31,20 @@ async function remove(cache: Cache<any>): Promise<void> {
 }
 
 const read = (cache: Cache<any>) => Promise.all(KEYS.map((key) => cache.get(key)))
+
+/** Returns a clock whose one-second timers, which start background reconnects, only fire when `skip` is called. */
+function skippingClock() {
+  const held = new Set<() => void>()
+  const setTimer: typeof systemClock.setTimer = (run, ms) => {
+    if (ms !== 1000) return systemClock.setTimer(run, ms)
+    held.add(run)
+    return () => void held.delete(run)
+  }
+  const skip = (): void => {
+    for (const run of [...held]) if (held.delete(run)) run()
+  }
+  return { clock: { now: () => systemClock.now(), setTimer }, skip }
+}
 
 describe.runIf(requireRedis())('after a crash to a snapshot', () => {
   async function deploy(options = {}) {
@@ -66,6 +82,36 @@ describe.runIf(requireRedis())('after a crash to a snapshot', () => {
     await save()
     await server.restart()
     expect(await read(cache)).toEqual(KEYS.map(() => 'fresh'))
+  })
+
+  it.each([
+    ['NOREPLICAS', async () => ['--min-replicas-to-write', '1'], ['CONFIG', 'SET', 'min-replicas-to-write', '0']],
+    ['READONLY', async () => ['--replicaof', '127.0.0.1', String(await freePort())], ['REPLICAOF', 'NO', 'ONE']],
+    ['OOM', async () => ['--maxmemory', '1'], ['CONFIG', 'SET', 'maxmemory', '0']],
+  ])('while writes get %s, only the removed entries are misses', async (_, refusing, repair) => {
+    const { server, cache, newClient, save } = await deploy({ operationTimeout: 3 })
+    await cache.delete('rewritten')
+    await cache.deleteByTag('broad')
+    await cache.set('rewritten', 'fresh')
+    await cache.set('retagged', 'fresh', { tags: ['broad'] })
+    await save()
+    await remove(cache)
+    await server.restart(...(await refusing()))
+
+    expect([await cache.get('rewritten'), await cache.get('retagged')]).toEqual(['fresh', 'fresh'])
+    expect([await read(cache), await countBystanders(cache)]).toEqual([GONE, ALL_BYSTANDERS])
+    await command(server, ...repair)
+    const reader = newClient()
+    await vi.waitFor(async () => expect(await read(reader)).toEqual(GONE), PATIENT)
+  })
+
+  it('close() repeats them if it comes before the reconnect', async () => {
+    const { server, cache, newClient, save } = await deploy({ clock: skippingClock().clock })
+    await save()
+    await remove(cache)
+    await server.restart()
+    await cache.close()
+    expect(await read(newClient())).toEqual(GONE)
   })
 
   it('originals and cleared namespaces are left alone', async () => {
@@ -117,6 +163,32 @@ describe.runIf(requireRedis())('a new connection', () => {
     await command(server, 'DEL', 'mtaio:deleted')
     expect(await read(cache)).toEqual(GONE)
     expect(await command(server, 'EXISTS', 'mtaio:one of many', 'mtaio:deleted')).toBe(1)
+  })
+
+  it.each([
+    ['closes idle connections', 'old'],
+    ['has a new password', 'new'],
+  ])("isn't tried again if the server %s", async (_, password) => {
+    const server = await startRedisServer()
+    await command(server, 'ACL', 'SETUSER', 'app', 'on', '>old', '~*', '&*', '+@all')
+    const link = await FaultProxy.open(server.port)
+    const { clock, skip } = skippingClock()
+    const cache = openCache([link], { ...OPTIONS, clock, username: 'app', password: 'old' })
+    await remove(cache)
+    await command(server, 'ACL', 'SETUSER', 'app', 'resetpass', `>${password}`)
+    const triedToLogIn: boolean[] = []
+    link.refuse = ([name]) => {
+      if (name === 'AUTH') triedToLogIn[triedToLogIn.length - 1] = true
+      return undefined
+    }
+    for (let second = 0; second < 4; second++) {
+      triedToLogIn.push(false)
+      link.reset()
+      await delay(150)
+      skip()
+      await delay(150)
+    }
+    expect(triedToLogIn).toEqual([true, false, false, false])
   })
 
   it('to a replica that Sentinel has promoted repeats the removals that it missed', async () => {

@@ -24,6 +24,12 @@ export type RedisClient = CallingClient | SendingClient
 
 /** The other members of a client that the transport uses. A client may lack any of them. */
 export interface ClientTraits {
+  /** The connection state of an ioredis client. */
+  readonly status?: string
+  /** Whether a node-redis client is connected, or is trying to connect. */
+  readonly isOpen?: boolean
+  /** Only present on node-redis pools. */
+  readonly totalClients?: number
   readonly isCluster?: unknown
   readonly masters?: readonly unknown[]
   readonly nodeClient?: unknown
@@ -33,8 +39,8 @@ export interface ClientTraits {
   /** The `keyPrefix` of a node-redis client. Pools, Cluster clients, and Sentinel clients have no `options`. */
   readonly _keyPrefix?: string | Buffer
   createBuiltinCommand?(name: string): { buffer(this: unknown, ...words: unknown[]): Promise<unknown> }
-  on?(event: string, listener: (detail?: unknown) => void): unknown
-  off?(event: string, listener: (detail?: unknown) => void): unknown
+  on?(event: string | symbol, listener: (detail?: unknown) => void): unknown
+  off?(event: string | symbol, listener: (detail?: unknown) => void): unknown
   getMaxListeners?(): number
   setMaxListeners?(most: number): unknown
   readonly options?: {
@@ -68,13 +74,23 @@ export function isIoredisSentinelClient(client: RedisClient): boolean {
   return 'callBuffer' in client && Boolean((client as ClientTraits).options?.sentinels?.length)
 }
 
+/** Whether the client stays disconnected until the application connects it. */
+export function isClosedClient(client: RedisClient): boolean {
+  const { status, isOpen } = client as ClientTraits
+  return status === 'end' || isOpen === false
+}
+
 /** Returns the prefix that the client's options put before each key, or `''` if there is no prefix. */
 export function keyPrefixOf(client: RedisClient): string {
   return String((client as ClientTraits).options?.keyPrefix ?? '')
 }
 
 /** Calls `listener` whenever the client emits one of `events`. Returns a function that removes the listener. */
-export function listenTo(client: object, events: readonly string[], listener: (detail?: unknown) => void): () => void {
+export function listenTo(
+  client: object,
+  events: readonly (string | symbol)[],
+  listener: (detail?: unknown) => void,
+): () => void {
   const emitter = client as ClientTraits
   // Many caches may share a client, and Node.js warns about a leak when an event has more than ten listeners.
   const allowListeners = (more: number): void => {

@@ -2,7 +2,8 @@
  * The topology for a user-supplied client of one server. We open a separate connection to that server for push messages.
  */
 
-import { listenTo, type RedisClient } from '../../addresses/redis-client.js'
+import { EventEmitter } from 'node:events'
+import { type ClientTraits, listenTo, type RedisClient } from '../../addresses/redis-client.js'
 import { topologyChangedError } from '../../errors.js'
 import type { PendingReply } from '../../pending-reply.js'
 import { SideConnection } from '../../side-connection.js'
@@ -37,10 +38,12 @@ export class UserClient implements Topology {
       this.isConnected = false
       context.onChanged(topologyChangedError(context.node, 'was disconnected from your client'))
     }
+    // A node-redis pool only emits its connections' errors. Unlike an `'error'` listener, a monitor doesn't handle them.
+    const isPool = (client as ClientTraits).totalClients !== undefined
     this.stopListening = [
       // A node-redis multi-database client switches to another server without emitting `ready`.
       listenTo(client, ['ready', 'failover', 'fallback'], () => this.connected()),
-      listenTo(client, ['close', 'reconnecting', 'end'], onLost),
+      listenTo(client, isPool ? [EventEmitter.errorMonitor] : ['close', 'reconnecting', 'end'], onLost),
     ]
   }
 
