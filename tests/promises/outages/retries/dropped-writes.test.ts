@@ -164,7 +164,10 @@ describe('the cleanup', () => {
       const client = testbed.client('shop', { namespace: 'shop' })
       const neighbor = newClient({ namespace: 'shop:prod' })
       await neighbor.set('key', 'kept')
-      await client.cache.delete('deleted')
+      // A running client repeats its recent removals after an outage, so a closed one leaves the tombstone.
+      const earlier = newClient({ namespace: 'shop' })
+      await earlier.delete('deleted')
+      await earlier.close()
       node.goDown()
       await drop(client, client.cache.deleteByTag('tag'))
       const writes = recordCommands(node, /^EVALSHA .*shop:deleted/)
