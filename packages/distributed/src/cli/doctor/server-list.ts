@@ -4,7 +4,7 @@ import { type Connection, isAddress, serverListHint } from '../connection.js'
 import { shellOption } from '../shell.js'
 import type { OpenRedis } from '../store/redis.js'
 import { adviceToRun } from './advice.js'
-import { type CheckResult, problem, warning } from './finding.js'
+import { type CheckResult, note, problem } from './finding.js'
 
 /** @param used - The IDs of the servers that the cache uses, if known. */
 export function judgeServerList(
@@ -30,9 +30,15 @@ export function judgeServerList(
   }
   if (stored?.wish !== undefined) return [judgeWish(stored, connection)]
   // The ID of a cache's only server doesn't place any keys.
-  if (used.length === 1 || used.filter(isAddress).every((address) => wanted.some(({ id }) => id === address))) return []
-  const fix = `give every process exactly the same addresses; for this command, ${serverListHint(used)}`
-  return [warning(`${inEffect}: clients with other addresses would miss its changes`, fix)]
+  if (used.length === 1) return []
+  // The listed address may be dead, because a replacement can take over its ID.
+  const aliases = wanted.filter((server) => lists.idOf(server) !== server.id && isAddress(lists.idOf(server)))
+  return aliases.map((server) =>
+    note(
+      `the application knows ${server.id} by the ID ${lists.idOf(server)}`,
+      `every process that connects to ${server.id} must give it that \`id\`, or it can read stale values after an outage`,
+    ),
+  )
 }
 
 /** A client stores its list as a wish if that list isn't in effect, which shows a deploy that `--url` doesn't. */
