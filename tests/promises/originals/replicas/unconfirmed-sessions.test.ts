@@ -5,6 +5,8 @@ import { SessionStore } from '@mtaio/core/express-session'
 import { describe, expect, it } from 'vitest'
 import { ALL_BYSTANDERS, countBystanders } from '#kit/simulated/bystanders.js'
 import { onStandalone, type Standalone } from '#kit/simulated/standalone.js'
+import { inVirtualTime } from '#kit/simulated/virtual-time.js'
+import { Placement } from '../../../../packages/distributed/src/redis/replicas/placement.js'
 
 const SESSION = { cookie: { originalMaxAge: null }, user: 'ada' }
 const IDS = ['first', 'second', 'absent visitor']
@@ -155,4 +157,101 @@ it('on three servers, only the sessions of the two affected replicas wait and ar
     expect(new Set(before)).toEqual(new Set(['ada', 'UNCONFIRMED']))
     await setup.testbed.sleep(30_000)
     expect(await Promise.all(ids.map(visit))).toEqual(before.map((user) => (user === 'ada' ? user : 'nobody')))
+  }))
+
+describe.each(['keep running', 'start afterward', 'live for one request'])(
+  'if one replica is cut off, and the other restarts empty, with processes that %s',
+  (life) => {
+    /** @param test - Starts once the cache accepts calls, which new processes take for a new cache. */
+    const inOutage = (test: (setup: Standalone, visit: Visit) => Promise<void>): Promise<void> =>
+      onStandalone({ servers: 2, losesBystanders: LOSES_RELOADABLE }, async (setup) => {
+        const { testbed, cache, first, second, open } = setup
+        for (const id of IDS) await storeOn(cache).logIn(id)
+        if (life !== 'keep running') await cache.close()
+        second.goDown()
+        first.restartEmpty()
+        const visit =
+          life === 'live for one request'
+            ? PROCESSES['a process per request']!(setup)
+            : storeOn(life === 'keep running' ? cache : open()).visit
+        if (life !== 'keep running') {
+          expect(await visit('first')).toBe('UNCONFIRMED')
+          await testbed.sleep(33_000)
+        }
+        await test(setup, visit)
+      })
+
+    it.each([0, 900_000])('a session is only reported as missing once it is gone, even %i ms later', (outage) =>
+      inOutage(async ({ testbed, second, open }, visit) => {
+        expect(await visit('first')).toBe('UNCONFIRMED')
+        await testbed.sleep(31_000)
+        expect(await visit('first')).toBe('nobody')
+        await using other = open('login')
+        await storeOn(other).logIn('new')
+        expect(await visit('new')).toBe('ada')
+        await testbed.sleep(outage)
+        second.comeBack()
+        await testbed.sleep(6000)
+        expect([await visit('first'), await visit('new')]).toEqual(['nobody', 'ada'])
+      }),
+    )
+
+    it('every session stays if the other replica returns within 30 seconds', () =>
+      inOutage(async ({ testbed, second }, visit) => {
+        expect(await visit('first')).toBe('UNCONFIRMED')
+        second.comeBack()
+        await testbed.sleep(6000)
+        for (const id of IDS) expect(await visit(id)).toBe('ada')
+      }))
+
+    it('the empty replica is trusted again once it has been resynced', () =>
+      inOutage(async ({ testbed, second, open, keepBusy }, visit) => {
+        await visit('first')
+        second.comeBack()
+        await keepBusy(open('busy'), 60_000)
+        second.goDown()
+        await testbed.sleep(3000)
+        expect(await visit('unknown')).toBe('nobody')
+      }))
+  },
+)
+
+it("a session's read doesn't adopt the miss of a renewal that it waits for", () =>
+  onStandalone({ servers: 2, losesBystanders: LOSES_RELOADABLE }, async ({ cache, first, second }) => {
+    const { logIn, touch, visit } = storeOn(cache)
+    await logIn('first')
+    second.goDown()
+    first.restartEmpty()
+    const [, user] = await Promise.all([touch('first'), visit('first')])
+    expect(user).toBe('UNCONFIRMED')
+  }))
+
+it('a cache that starts beside a dead server still counts, adds, and reports other misses', () =>
+  inVirtualTime({ servers: 2 }, async (testbed) => {
+    testbed.node('n1:1').goDown()
+    const { cache } = testbed.client('new')
+    await cache.start()
+    const jobs = cache.namespace<number>('jobs', { originals: true })
+    const placement = new Placement(['n1:1', 'n2:1'])
+    const tag = ['a', 'b', 'c', 'd', 'e', 'f'].find((each) => placement.order(each)[0] === 'n2:1')
+    const results = [jobs.get('absent'), jobs.increment(`{${tag}}count`), jobs.add(`{${tag}}job`, 1)]
+    expect(await Promise.all(results)).toEqual([undefined, 1, true])
+  }))
+
+it.each(Object.keys(PROCESSES))('an intact replica alone confirms that a session is missing, with %s', (kind) =>
+  onStandalone({ servers: 2 }, async (setup) => {
+    setup.second.goDown()
+    expect(await PROCESSES[kind]!(setup)('unknown')).toBe('nobody')
+  }),
+)
+
+it('the wait also ends if two of three replicas are down, and the third has restarted empty', () =>
+  onStandalone({ servers: 3, replicationFactor: 3, losesBystanders: LOSES_RELOADABLE }, async (setup) => {
+    const { logIn, visit } = storeOn(setup.cache)
+    await logIn('first')
+    for (const node of [setup.second, setup.third]) node.goDown()
+    setup.first.restartEmpty()
+    expect(await visit('first')).toBe('UNCONFIRMED')
+    await setup.testbed.sleep(31_000)
+    expect(await visit('first')).toBe('nobody')
   }))

@@ -2,9 +2,11 @@
  * Chooses the *stored list* (`../format/server-list.ts`) of a cache that has none. That cache is either new, or has had
  * only one server. A wrong guess would discard that server's entries, so empty servers first wait for a silent one.
  */
+import { tentativeRestartNoteFor } from '../format/note.js'
 import { FIRST_LIST_WAIT, type ServerList } from '../format/server-list.js'
 import type { ClusterClock } from '../per-server/clock/cluster-clock.js'
 import { type PastUse, storeWait } from '../per-server/documents/server-list.js'
+import { storeNote } from '../per-server/documents/store-note.js'
 import type { Replica } from '../per-server/replica.js'
 
 /** The part of a `ReplicaSet` that is used here. */
@@ -13,6 +15,7 @@ interface Servers {
   readonly connected: readonly Replica[]
   readonly wantedFactor: number
   readonly time: ClusterClock
+  readonly notes: { pollNow(servers: readonly Replica[]): Promise<void> }
 }
 
 /** A new cache's first write or queued removal can reach a server before the list does, but not by this many ms. */
@@ -24,6 +27,7 @@ export class FirstList {
   /** When the first of the cache's clients began to wait, in ms since the epoch. */
   #waitingSince = Number.POSITIVE_INFINITY
   #storingWait: Promise<unknown> | undefined
+  #requestingResync: Promise<void> | undefined
 
   constructor(private readonly replicas: Servers) {}
 
@@ -41,6 +45,23 @@ export class FirstList {
 
   get hasWaited(): boolean {
     return this.#storingWait !== undefined
+  }
+
+  /** Whether the wait has run out, so that replicas count as new although a silent one may hold their entries. */
+  get isGuess(): boolean {
+    const { wanted, wantedFactor, time } = this.replicas
+    const hasRunOut = time.now() >= this.#waitingSince + FIRST_LIST_WAIT
+    return hasRunOut && wantedFactor > 1 && wanted.some((server) => !this.#pastUses.has(server))
+  }
+
+  /** Records a guess on the empty servers, so that no client takes their lack of a session for a logout. */
+  requestResync(): Promise<void> {
+    const { time, notes } = this.replicas
+    const empty = [...this.#pastUses].filter(([, { kind }]) => kind === 'unused').map(([server]) => server)
+    const store = (server: Replica): Promise<unknown> =>
+      storeNote(server, tentativeRestartNoteFor(server.id, time.now()))
+    this.#requestingResync ??= Promise.all(empty.map(store)).then(() => notes.pollNow(empty))
+    return this.#requestingResync
   }
 
   /** Starts the wait, or joins another client's. The servers keep its time, because a process may live for one call. */
