@@ -231,7 +231,7 @@ it('a cache that starts beside a dead server still counts, adds, and reports oth
     testbed.node('n1:1').goDown()
     const { cache } = testbed.client('new')
     await cache.start()
-    const jobs = cache.namespace<number>('jobs', { originals: true })
+    const jobs = (cache as Cache).namespace<number>('jobs', { originals: true })
     const placement = new Placement(['n1:1', 'n2:1'])
     const tag = ['a', 'b', 'c', 'd', 'e', 'f'].find((each) => placement.order(each)[0] === 'n2:1')
     const results = [jobs.get('absent'), jobs.increment(`{${tag}}count`), jobs.add(`{${tag}}job`, 1)]
