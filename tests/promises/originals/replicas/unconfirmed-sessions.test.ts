@@ -216,13 +216,13 @@ describe.each(['keep running', 'start afterward', 'live for one request'])(
   },
 )
 
-it("a session's read doesn't adopt the miss of a renewal that it waits for", () =>
+it("a session's read doesn't adopt the miss of the renewals that it waits for", () =>
   onStandalone({ servers: 2, losesBystanders: LOSES_RELOADABLE }, async ({ cache, first, second }) => {
     const { logIn, touch, visit } = storeOn(cache)
     await logIn('first')
     second.goDown()
     first.restartEmpty()
-    const [, user] = await Promise.all([touch('first'), visit('first')])
+    const [, , user] = await Promise.all([touch('first'), touch('first'), visit('first')])
     expect(user).toBe('UNCONFIRMED')
   }))
 
