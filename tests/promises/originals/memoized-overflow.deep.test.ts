@@ -5,8 +5,8 @@ import { expect, it, vi } from 'vitest'
 import { numbered, openFile, openRaw, passSeconds, tempPath } from '#kit/clients/cache-files.js'
 
 it.each([
-  { calls: 10_000, codes: [], neighbor: 'kept' },
-  { calls: 11_000, codes: ['QUEUE_FULL'], neighbor: undefined },
+  { calls: 10_000, codes: [] },
+  { calls: 11_000, codes: ['QUEUE_FULL'] },
 ])(
   '$calls invalidations on a locked file take effect, and keep sessions and other namespaces',
   async (expected) => {
@@ -21,7 +21,8 @@ it.each([
     const { cache, find, bystanders } = open()
     const [ids, keys] = [numbered('', expected.calls), numbered('k', 20)]
     const reads: object[] = [ids[0], ids.at(-1)].map((id) => Object.assign(Object.create(null), { id }))
-    for (const params of reads) await find(params)
+    // The literal takes the plain key, so that only the hidden tag reaches the other spelling's result.
+    for (const params of reads) for (const spelling of [{ ...params }, params]) await find(spelling)
     for (const each of bystanders)
       await each.setMany(
         keys.map((key) => [key, 'kept'] as const),
@@ -42,8 +43,9 @@ it.each([
 
     const other = open()
     expect(cache.errors).toMatchObject(expected.codes.map((code) => ({ code })))
-    for (const params of reads) expect(await other.find(params)).toBe('new')
-    expect(await other.cache.get('neighbor')).toBe(expected.neighbor)
+    for (const params of reads)
+      expect([await other.find({ ...params }), await other.find(params)]).toEqual(['new', 'new'])
+    expect(await other.cache.get('neighbor')).toBe('kept')
     for (const each of other.bystanders)
       expect([...(await each.getMany(keys)).values()]).toEqual(Array(20).fill('kept'))
   },
