@@ -156,6 +156,28 @@ describe.each(KINDS)('express-session over %s', (kind) => {
       expect(await first.get('a')).toMatchObject({ user: 'bob', cart: 'tea' })
     })
 
+    it.each([{}, { csrf: 'again' }])("doesn't mistake an older copy's save for a clear (then %o)", async (later) => {
+      const { first, change } = await loggedIn()
+      const feed = await first.get('a')
+      await change({ csrf: 'token' })
+      const login = await first.get('a')
+      await first.set('a', Object.assign(feed, { seen: 1 }))
+      await change(later)
+      await first.set('a', Object.assign(login, { user: 'bob' }))
+      expect(await first.get('a')).toMatchObject({ user: 'bob', csrf: 'token' })
+    })
+
+    it('protects a logout whose field an older copy had already overwritten', async () => {
+      const { first, change } = await loggedIn()
+      const feed = await first.get('a')
+      await change({ admin: true })
+      const [slow, logout] = [await first.get('a'), await first.get('a')]
+      await first.set('a', Object.assign(feed, { seen: 1 }))
+      await first.set('a', Object.assign(logout, { admin: undefined }))
+      await first.set('a', Object.assign(slow, { cart: 'tea' }))
+      expect(await first.get('a')).not.toHaveProperty('admin')
+    })
+
     it("discards only the save from before a logout, and keeps the next user's", async () => {
       const { first, change } = await loggedIn()
       const slow = await first.get('a')
