@@ -32,6 +32,18 @@ it('in memory, a reader with `tags` also misses a result without them, as after 
   expect([await find(7), await find(7), query.mock.calls.length]).toEqual([{ name: 'Grace' }, { name: 'Grace' }, 2])
 })
 
+it.each(['staleIfError', 'staleWhileRevalidate'])("in memory, %s doesn't serve that result either", async (option) => {
+  const cache = new TTLCache()
+  const options = { namespace: 'find', [option]: '1h' }
+  const before = memoize(cache, async (_id: Id) => 'Ada', options)
+  await before(7)
+  await cache.expire(before.keyOf(7))
+  await cache.deleteByTag('users')
+  const down = new Error('the database is down')
+  const find = memoize(cache, async (_id: Id) => Promise.reject(down), { ...options, keyThis: null, tags: ['users'] })
+  await expect(find(7)).rejects.toBe(down)
+})
+
 describe.each(shared)('a deploy that adds `tags`, %s', (_, open) => {
   it.each([7, 'ada'])("reloads the result for %o that `deleteByTag` couldn't reach", async (id) => {
     const [old, current] = await open()
