@@ -278,3 +278,11 @@ it.each([
   await expect(sessionsOf(cache).set('late', 's'.repeat(50_000), ttl)).rejects.toMatchObject(FULL)
   expect(bytesOnDisk(path)).toBeLessThan(1.3 * MAX_BYTES)
 })
+
+it("locks work in a full file if the cache's name has a colon", async () => {
+  const cache = openFile(tempPath(), { maxBytes: MAX_BYTES, namespace: 'shop:prod' })
+  await fill(sessionsOf(cache), 600, 600)
+  await fill(cache.namespace('counters', { originals: true }), 100, 600)
+  const runs = numbered('job ', 100).map((key) => withLock(cache, key, () => key))
+  expect(await Promise.all(runs)).toHaveLength(100)
+})

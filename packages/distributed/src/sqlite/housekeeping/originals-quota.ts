@@ -29,8 +29,8 @@ const SHARES = {
   /** Locks. A TTL can't tell them from brief sessions, so they're recognized by their namespace. */
   lock: 1.2,
 }
-/** Matches the stored keys in the namespaces that `withLock` opens, at any depth. */
-const LOCK_KEY = /^[^:]*\/lock(-request)?\/:/
+/** Matches the stored keys in the namespaces that `withLock` opens, at any depth. Only the cache's name can have a colon. */
+const LOCK_KEY = /^[^/]*\/([^:]*\/)?lock(-request)?\/:/
 /** The longest lifetime of a short-lived original, in ms. It's a common window for rate limits. */
 const SHORT_LIFE = 15 * 60_000
 /**
