@@ -105,6 +105,19 @@ describe.runIf(requireRedis())('after a crash to a snapshot', () => {
     await vi.waitFor(async () => expect(await read(reader)).toEqual(GONE), PATIENT)
   })
 
+  it('a deleted counter starts over as soon as the server accepts writes again', async () => {
+    const { server, cache, newClient, save } = await deploy()
+    await cache.increment('visits', 100)
+    await save()
+    await cache.delete('visits')
+    await server.restart('--min-replicas-to-write', '1')
+    expect(await cache.get('visits')).toBeUndefined()
+    await command(server, 'CONFIG', 'SET', 'min-replicas-to-write', '0')
+    expect(await cache.increment('visits')).toBe(1)
+    await cache.close()
+    expect(await newClient().get('visits')).toBe(1)
+  })
+
   it('close() repeats them if it comes before the reconnect', async () => {
     const { server, cache, newClient, save } = await deploy({ clock: skippingClock().clock })
     await save()

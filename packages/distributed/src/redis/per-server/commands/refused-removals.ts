@@ -32,6 +32,10 @@ export class RefusedRemovals {
 
   constructor(private readonly server: Server) {}
 
+  get isEmpty(): boolean {
+    return this.#removals.size === 0
+  }
+
   has(removal: Removal): boolean {
     return this.#removals.get(removal.id) === removal
   }
@@ -44,7 +48,7 @@ export class RefusedRemovals {
 
   /** Returns what the server would have returned for a read of `key` if it had accepted the removals. */
   applyTo(fetched: Fetched, key: string | undefined): Fetched {
-    if (this.#removals.size === 0) return fetched
+    if (this.isEmpty) return fetched
     let { bytes, markers } = fetched
     for (const { id, marker, version, write } of this.#removals.values()) {
       if (id === key && bytes !== null && hasVersion(bytes) && compareVersions(bytes, version, VERSION_AT) < 0) {
