@@ -158,6 +158,8 @@ describe.each(KINDS)('express-session over %s', (kind) => {
 
     it.each([{}, { csrf: 'again' }])("doesn't mistake an older copy's save for a clear (then %o)", async (later) => {
       const { first, change } = await loggedIn()
+      // These fill the record.
+      for (let at = 0; at < 20; at++) await change({ [`nonce${at}`]: true, [`nonce${at - 1}`]: undefined })
       const feed = await first.get('a')
       await change({ csrf: 'token' })
       const login = await first.get('a')
@@ -176,6 +178,17 @@ describe.each(KINDS)('express-session over %s', (kind) => {
       await first.set('a', Object.assign(logout, { admin: undefined }))
       await first.set('a', Object.assign(slow, { cart: 'tea' }))
       expect(await first.get('a')).not.toHaveProperty('admin')
+    })
+
+    it('protects a logout by `null` that loaded the session after the field was overwritten', async () => {
+      const { first, change } = await loggedIn()
+      const feed = await first.get('a')
+      await change({ admin: true })
+      const slow = await first.get('a')
+      await first.set('a', Object.assign(feed, { seen: 1 }))
+      await change({ admin: null })
+      await first.set('a', Object.assign(slow, { cart: 'tea' }))
+      expect((await first.get('a')).admin).toBeNull()
     })
 
     it("discards only the save from before a logout, and keeps the next user's", async () => {
