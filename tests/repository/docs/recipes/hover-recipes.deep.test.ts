@@ -52,7 +52,8 @@ describe.runIf(requireRedis())('the TSDoc examples', () => {
   })
 
   it.each([
-    ['cacheEvict', PUT_AND_EVICT],
+    ['cacheEvict((_self', PUT_AND_EVICT],
+    ['cacheEvict(cache', PUT_AND_EVICT],
     ['invalidate', 'decorators/src/types.ts'],
   ])("removes only the changed user's result with %s", async (text, source) => {
     const [reader, writer] = await twoClients()
