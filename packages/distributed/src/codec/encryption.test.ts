@@ -22,7 +22,7 @@ const entry = entryWith({
 
 /** Returns the entry as a server would: encrypted, encoded as an envelope, and decoded again. */
 const storedBy = (encryption: Encryption): StoredEntry =>
-  decodeRecord(encodeRecord(encryption.encrypt(KEY, entry), at(0), { key: KEY, owner: 0, depth: 1 }), KEY)
+  decodeRecord(encodeRecord(encryption.encrypt(KEY, entry), at(0), { key: KEY, rootLength: 0, depth: 1 }), KEY)
 
 describe('Encryption', () => {
   const one = new Encryption([OLD])

@@ -51,7 +51,7 @@ function candidatesAmong(keys: readonly string[]): string[] {
 async function pathOf(servers: Servers, node: string, key: string): Promise<string | undefined> {
   const header = await readHeader(servers, node, key)
   if (header === undefined) return undefined
-  const root = key.slice(0, header.format === FORMAT ? header.owner : key.search(/[:/]/))
+  const root = key.slice(0, header.format === FORMAT ? header.rootLength : key.search(/[:/]/))
   const parsed = parseKey(root, key)
   if (root === '' || parsed?.kind !== 'entry') return undefined
   return parsed.path === '' ? root : `${root}/${parsed.path}`

@@ -1,6 +1,6 @@
 /** Read-only, time-limited key sampling, for checks that don't need an exact result. */
 import type { Clock } from '@mtaio/core'
-import { expiryIn, hasVersion, isTombstone, OWNER_AT, STAMPS_AT } from '../../redis/format/envelope.js'
+import { expiryIn, hasVersion, isTombstone, ROOT_LENGTH_AT, STAMPS_AT } from '../../redis/format/envelope.js'
 import { type Command, type Reply, stringsOf, textOf } from '../../redis/transport/protocol/reply.js'
 import { request, type Transport } from '../../redis/transport/transport.js'
 
@@ -30,7 +30,7 @@ export interface KeyCount {
 export interface RecordHeader {
   readonly format: number
   /** The length of the cache's root namespace, modulo 256. Only record format 2 stores it. */
-  readonly owner: number
+  readonly rootLength: number
   readonly hasTtl: boolean
 }
 
@@ -89,7 +89,7 @@ export async function countKeys(servers: Servers, node: string, pattern: string,
 /** Reads a record's header. Returns `undefined` if the key is a tombstone, isn't an mtaio record, or can't be read. */
 export async function readHeader(servers: Servers, node: string, key: string): Promise<RecordHeader | undefined> {
   const header = await ask(servers, node, ['GETRANGE', key, '0', `${STAMPS_AT - 1}`]).catch(() => null)
-  if (!(header instanceof Uint8Array) || header.length < OWNER_AT || !hasVersion(header) || isTombstone(header))
+  if (!(header instanceof Uint8Array) || header.length < ROOT_LENGTH_AT || !hasVersion(header) || isTombstone(header))
     return undefined
-  return { format: header[0]!, owner: header[OWNER_AT] ?? 0, hasTtl: Number.isFinite(expiryIn(header)) }
+  return { format: header[0]!, rootLength: header[ROOT_LENGTH_AT] ?? 0, hasTtl: Number.isFinite(expiryIn(header)) }
 }

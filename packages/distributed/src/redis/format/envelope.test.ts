@@ -21,7 +21,7 @@ import {
 import { NO_VERSION, putWord, VERSION_BYTES } from './version.js'
 
 const MINUTE = 60_000
-const PLACE = { key: 'c:k', owner: 1, depth: 1 }
+const PLACE = { key: 'c:k', rootLength: 1, depth: 1 }
 
 const optional = <T>(value: fc.Arbitrary<T>) => fc.option(value, { nil: undefined, freq: 2 })
 const bytesOf = (length: number) => fc.uint8Array({ minLength: length, maxLength: length })
@@ -44,7 +44,7 @@ const anyRecords = fc
   .record({
     entry: entries,
     version: bytesOf(VERSION_BYTES),
-    place: fc.record({ key: text, owner: fc.nat(255), depth: fc.integer({ min: 1, max: 4 }) }),
+    place: fc.record({ key: text, rootLength: fc.nat(255), depth: fc.integer({ min: 1, max: 4 }) }),
   })
   .map((parts) => ({ ...parts, bytes: encodeRecord(parts.entry, parts.version, parts.place) }))
 
@@ -62,10 +62,17 @@ function isRefused(bytes: Uint8Array, key: string): boolean {
 }
 
 describe('an encoded record', () => {
-  it('decodes to its original entry, version, and owner', async () => {
+  it('decodes to its original entry, version, and root length', async () => {
     await fc.assert(
       fc.property(anyRecords, ({ entry, version, place, bytes }) => {
-        const expected = { ...entry, version, owner: place.owner, format: 2, isTombstone: false, hasPayload: true }
+        const expected = {
+          ...entry,
+          version,
+          rootLength: place.rootLength,
+          format: 2,
+          isTombstone: false,
+          hasPayload: true,
+        }
         expect(decodeRecord(received(bytes), place.key)).toMatchObject(expected)
       }),
       { numRuns: 2000 },
@@ -202,7 +209,7 @@ describe("a record's header", () => {
   function touched(bytes: Uint8Array, key: string, lifetime: Partial<StoredEntry>, depth: number): Uint8Array {
     const header = decodeHeader(bytes, key)!
     const copy = Uint8Array.from(bytes)
-    copy.set(encodeRecord({ ...header, ...lifetime }, at(1), { key, owner: header.owner, depth }, header))
+    copy.set(encodeRecord({ ...header, ...lifetime }, at(1), { key, rootLength: header.rootLength, depth }, header))
     return copy
   }
 

@@ -139,10 +139,10 @@ describe("a cache's Redis key names", () => {
     }
   })
 
-  it("can coincide for the caches 'shop' and 'shop:prod', but their owner IDs differ", () => {
+  it("can coincide for the caches 'shop' and 'shop:prod', but their root lengths differ", () => {
     const [shop, prod] = [new KeySpace('shop'), new KeySpace('shop:prod')]
     expect(shop.keyOf('prod:k')).toBe(prod.keyOf('k'))
-    expect(shop.owner).not.toBe(prod.owner)
+    expect(shop.rootLength).not.toBe(prod.rootLength)
   })
 
   it('are distinct for the temporary keys of two large records with the same version', () => {

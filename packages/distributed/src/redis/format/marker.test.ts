@@ -57,7 +57,11 @@ describe('a namespace or tag marker', () => {
   })
 
   it('decodes as missing from null, zeros, text, or a record of the same length', () => {
-    const record = encodeRecord(entryWith({ payload: new Uint8Array(37) }), at(0), { key: 'k', owner: 0, depth: 1 })
+    const record = encodeRecord(entryWith({ payload: new Uint8Array(37) }), at(0), {
+      key: 'k',
+      rootLength: 0,
+      depth: 1,
+    })
     expect(record).toHaveLength(MARKER_BYTES)
     for (const bytes of [null, new Uint8Array(MARKER_BYTES), Buffer.alloc(MARKER_BYTES, 'text'), record]) {
       expect(decodeMarker(bytes)).toBeNull()

@@ -50,11 +50,13 @@ export class KeyFences {
   async add(space: KeySpace, name: string, call: OperationContext): Promise<CacheError | undefined> {
     const { all, time, slotStrategy } = this.replicas
     const hasOwnLog = space.names.length === 0 || this.#admits(space.path)
-    const owner = hasOwnLog ? space : new KeySpace(space.root)
-    const mark = await logPrefix(all[0]!, owner, hasOwnLog ? name : nestedItemOf(space), time.now() * 1000, call)
+    const logSpace = hasOwnLog ? space : new KeySpace(space.root)
+    const mark = await logPrefix(all[0]!, logSpace, hasOwnLog ? name : nestedItemOf(space), time.now() * 1000, call)
     if (typeof mark !== 'function') return mark
     // A running `cachePut` watches another key. In a Redis Cluster, its slot has its own markers.
-    const markerSets = [name, watchedKeyOf(name)].map((each) => slotStrategy.spaceMarkersOf(owner, space.keyOf(each)))
+    const markerSets = [name, watchedKeyOf(name)].map((each) =>
+      slotStrategy.spaceMarkersOf(logSpace, space.keyOf(each)),
+    )
     if (markerSets[0]![0] === markerSets[1]![0]) markerSets.pop()
     const errors = await Promise.all(markerSets.map((markers) => mark(markers, call)))
     return errors.find((error) => error !== undefined)

@@ -25,8 +25,8 @@ export class OldFormats {
   }
 
   recordOf({ wire, entry }: OldRecord, bytes: Uint8Array): StoredRecord {
-    const { owner } = new KeySpace(this.replicas.deps.root)
-    const facts = { format: FORMAT_1, version: wire.version, isTombstone: wire.tombstone, owner }
+    const { rootLength } = new KeySpace(this.replicas.deps.root)
+    const facts = { format: FORMAT_1, version: wire.version, isTombstone: wire.tombstone, rootLength }
     return { ...entry, ...facts, bytes, hasPayload: true, payloadSum: 0 }
   }
 
