@@ -1,6 +1,6 @@
 /**
  * Removes the results that nobody can read anymore. On a plain cache, a result may belong to one instance or one wrapped
- * function (`../names/owners.ts`), and an application may create those for every request.
+ * function (`../names/receivers.ts`), and an application may create those for every request.
  *
  * It scans the cache after a garbage collection has freed such an object. Tracking each object's keys instead would
  * make long-lived functions pay for every entry.
