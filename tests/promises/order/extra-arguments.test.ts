@@ -164,3 +164,8 @@ it('still removes a deleted row when its load follows an async hook', async () =
   expect(await cache.getOrSet('row', () => undefined, options)).toBeUndefined()
   await expect(cache.getOrSet('row', () => Promise.reject(new Error('down')), options)).rejects.toThrow('down')
 })
+
+it('declares no parameter for clear, so that Jest passes no `done` callback to it as a hook', () => {
+  const cache = new TTLCache()
+  expect([cache.clear.bind(cache).length, cache.sync.clear.length]).toEqual([0, 0])
+})

@@ -154,3 +154,16 @@ it('keeps a lock with its holder when the date steps forward', async () => {
     expect(signal.aborted).toBe(false)
   })
 })
+
+it('expires an entry when a test fakes only `performance`, within a millisecond of the last real reading', async () => {
+  onTestFinished(() => void vi.useRealTimers())
+  for (let round = 0; round < 50; round++) {
+    const cache = new TTLCache()
+    await cache.set('before', 1, 60)
+    vi.useFakeTimers({ toFake: ['performance'] })
+    await cache.getOrSet('token', () => 1, { ttl: 60 })
+    vi.advanceTimersByTime(60_001)
+    expect(await cache.get('token')).toBeUndefined()
+    vi.useRealTimers()
+  }
+})

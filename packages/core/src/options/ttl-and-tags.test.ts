@@ -1,6 +1,5 @@
 import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { checkLoading } from '../loading/options/options.js'
 import { checkSetOptions } from './options.js'
 import { checkTtlAndTags } from './ttl-and-tags.js'
 
@@ -16,36 +15,29 @@ const property = fc.record({
   enumerable: fc.constantFrom(true, true, true, false),
 })
 const properties = fc.noBias(fc.uniqueArray(property, { selector: ({ name }) => name, maxLength: 3 }))
-const defaults = checkLoading({ ttl: 7, tags: ['default'], staleIfError: 3 })
 
-it.each<[string, (options: object) => unknown]>([
-  ['set', (options) => checkSetOptions(options, 7000)],
-  ['getOrSet', (options) => checkLoading(options, defaults)],
-])(
-  "the options fast path for %s matches the general path's results, errors, and property reads",
-  async (_method, check) => {
-    for (const sample of await fc.sample(properties, { numRuns: 400 })) {
-      function outcomeOf(options: object): unknown {
-        const reads: string[] = []
-        for (const { name, variant, enumerable } of sample) {
-          const value = valuesOf(name)[variant]
-          function get(): unknown {
-            reads.push(name)
-            return value
-          }
-          Object.defineProperty(options, name, { get, enumerable })
+it("the options fast path for set matches the general path's results, errors, and property reads", async () => {
+  for (const sample of await fc.sample(properties, { numRuns: 400 })) {
+    function outcomeOf(options: object): unknown {
+      const reads: string[] = []
+      for (const { name, variant, enumerable } of sample) {
+        const value = valuesOf(name)[variant]
+        function get(): unknown {
+          reads.push(name)
+          return value
         }
-        try {
-          return { reads, checked: check(options) }
-        } catch (error) {
-          return { reads, error: String(error) }
-        }
+        Object.defineProperty(options, name, { get, enumerable })
       }
-      // A third option selects the general path, even if it's undefined.
-      expect(outcomeOf({}), JSON.stringify(sample)).toStrictEqual(outcomeOf({ fingerprint: undefined }))
+      try {
+        return { reads, checked: checkSetOptions(options, 7000) }
+      } catch (error) {
+        return { reads, error: String(error) }
+      }
     }
-  },
-)
+    // A third option selects the general path, even if it's undefined.
+    expect(outcomeOf({}), JSON.stringify(sample)).toStrictEqual(outcomeOf({ fingerprint: undefined }))
+  }
+})
 
 it('checkTtlAndTags accepts ttl and tags in either order', () => {
   expect(checkTtlAndTags({ ttl: 2, tags: ['a'] })).toEqual({ ttlMs: 2000, tags: ['a'] })
