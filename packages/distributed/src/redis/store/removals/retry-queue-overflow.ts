@@ -24,10 +24,10 @@ import type { ClearProgress } from '../../per-server/slot-strategy.js'
 import { requestResync } from '../../replicas/missed-write-notes/resync.js'
 import { buildHardDelete, buildTombstoneWrite } from '../../replicas/removal.js'
 import { scanServer } from '../../replicas/repair/scan.js'
+import { belongsToAnotherCache, readHeaderDirectly } from '../../replicas/repair/scanned-keys.js'
 import type { ReplicaSet } from '../../replicas/replica-set.js'
 import { concernsCommand, isForbidden } from '../../transport/errors.js'
 import { fenceLoadsOn } from '../load-fences.js'
-import { belongsToAnotherCache, readHeaderDirectly } from './prefix-deletion.js'
 import { RetryCutoff } from './retry-cutoff.js'
 
 /**

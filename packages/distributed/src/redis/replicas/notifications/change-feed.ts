@@ -4,7 +4,7 @@ import { LONG_AGO } from '@mtaio/core/engine'
 import type { ChangeFeed, ChangeListener } from '../../../store/cache-store.js'
 import { parseKey } from '../../format/keys.js'
 import type { Replica } from '../../per-server/replica.js'
-import type { ReplicaSet } from '../../replicas/replica-set.js'
+import type { ReplicaSet } from '../replica-set.js'
 import { Subscription, type SubscriptionEvents } from './subscription.js'
 
 export class RedisFeed implements ChangeFeed, SubscriptionEvents {

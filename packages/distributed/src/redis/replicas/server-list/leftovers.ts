@@ -10,11 +10,11 @@ import { copyVersion, timeOf } from '../../format/version.js'
 import { sendInBackground } from '../../per-server/commands/send-in-background.js'
 import type { OperationContext } from '../../per-server/operation-context.js'
 import type { Replica } from '../../per-server/replica.js'
-import { Placement } from '../../replicas/placement.js'
-import { buildHardDelete } from '../../replicas/removal.js'
-import { scanServer } from '../../replicas/repair/scan.js'
-import type { ReplicaSet } from '../../replicas/replica-set.js'
-import { belongsToAnotherCache, readHeaderDirectly } from '../removals/prefix-deletion.js'
+import { Placement } from '../placement.js'
+import { buildHardDelete } from '../removal.js'
+import { scanServer } from '../repair/scan.js'
+import { belongsToAnotherCache, readHeaderDirectly } from '../repair/scanned-keys.js'
+import type { ReplicaSet } from '../replica-set.js'
 
 /**
  * Invalidates all records on a server that's about to be added, and drops its notes, which may have been resolved since.

@@ -13,10 +13,10 @@ import { channelOf, listenersKeyOf } from '../../format/keys.js'
 import { NOTICE } from '../../per-server/change-publisher.js'
 import { UNCERTAINTY } from '../../per-server/fence.js'
 import type { Replica } from '../../per-server/replica.js'
-import type { ReplicaSet } from '../../replicas/replica-set.js'
 import { isSetupError } from '../../transport/errors.js'
 import { type Command, type Reply, textOf } from '../../transport/protocol/reply.js'
 import type { PushConnection, SendOptions } from '../../transport/transport.js'
+import type { ReplicaSet } from '../replica-set.js'
 
 /** How long to wait before retrying a server that rejected both client tracking and pub/sub, in ms. */
 const RETRY_AFTER_REFUSAL = 10_000

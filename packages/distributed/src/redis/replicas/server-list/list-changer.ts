@@ -23,7 +23,7 @@ import {
 import { changeDocument } from '../../per-server/documents/documents.js'
 import { storeNote } from '../../per-server/documents/store-note.js'
 import type { Replica } from '../../per-server/replica.js'
-import type { ReplicaSet } from '../../replicas/replica-set.js'
+import type { ReplicaSet } from '../replica-set.js'
 import { forgetEarlierUse, removeLeftovers } from './leftovers.js'
 
 /** How long to wait after an attempt that failed, or found the servers unready for a step, in ms. */
