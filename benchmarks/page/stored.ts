@@ -1,5 +1,5 @@
 /** Reads the stored benchmark results that appear in the docs. */
-import { readFileSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import type { DrillResults } from '../drill/results.js'
 import type { FailoverResults } from '../failover/results.js'
 import type { FaultResults } from '../faults/results.js'
@@ -17,6 +17,7 @@ import type { RecoveryResults } from '../recovery/results.js'
 import type { RedisResults } from '../redis/results.js'
 import type { StartResults } from '../start/results.js'
 import type { TagResults } from '../tags/results.js'
+import type { WideResults } from '../wide/results.js'
 
 /** Only a complete run is stored, so it has every suite. */
 type CompleteRedisResults = RedisResults & { readonly suites: Required<RedisResults['suites']> }
@@ -24,8 +25,8 @@ type CompleteRedisResults = RedisResults & { readonly suites: Required<RedisResu
 export type Stored = ReturnType<typeof readStored>
 
 export function readStored(root: URL) {
-  const read = <R>(name: string): R =>
-    JSON.parse(readFileSync(new URL(`benchmarks/results/${name}.json`, root), 'utf8'))
+  const fileOf = (name: string): URL => new URL(`benchmarks/results/${name}.json`, root)
+  const read = <R>(name: string): R => JSON.parse(readFileSync(fileOf(name), 'utf8'))
   return {
     local: read<LocalResults>('local'),
     memoized: read<MemoizedResults>('memoized'),
@@ -34,6 +35,7 @@ export function readStored(root: URL) {
     estimates: read<Saved<EstimateResults>>('memory-estimate'),
     file: read<Saved<FileResults>>('file'),
     redis: read<Saved<CompleteRedisResults>>('redis'),
+    ...(existsSync(fileOf('wide')) && { wide: read<Saved<WideResults>>('wide') }),
     tags: read<Saved<TagResults>>('tags'),
     postgres: read<Saved<PostgresResults>>('postgres'),
     writers: read<Saved<StatementCpu>>('postgres/writers'),
