@@ -36,6 +36,14 @@ export function testOriginals(open: Open): void {
       }
     })
 
+    it('writes apply immediately in a nested namespace that was open before its parent held originals', async () => {
+      const { cache, inTransaction } = await openWithTransaction()
+      const tokens = cache.namespace('auth').namespace('tokens')
+      cache.namespace('auth', { originals: true })
+      await inTransaction(() => tokens.set('token', 'new'))
+      expect(await tokens.get('token')).toBe('new')
+    })
+
     it('sessions are created, updated, and destroyed immediately', async () => {
       const { cache, inTransaction } = await openWithTransaction()
       const store = new SessionStore(cache)
