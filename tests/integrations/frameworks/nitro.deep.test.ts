@@ -40,8 +40,8 @@ const FIRST_RELEASE = {
 }
 const LATEST = {
   imports: `${H3}import { defineCachedHandler as defineCachedEventHandler } from 'nitro/cache'
-    ${blockWith('rare-cases.md', 'nitro/storage')}`,
-  config: `serverDir: '.', ${spanWith('frameworks.md', 'cache: { driver')}`,
+    ${blockWith('tools.md', 'nitro/storage')}`,
+  config: `serverDir: '.', ${spanWith('tools.md', 'cache: { driver')}`,
 }
 
 /** In development, Nitro 3 imports its own dependencies from the application, where only npm puts them. */

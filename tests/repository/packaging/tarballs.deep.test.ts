@@ -42,7 +42,7 @@ it.each(INSTALLERS)('the packed tarballs install and run with %s', async (instal
   await expectCommandToRun(project)
 })
 
-it.each(INSTALLERS)("the core-only command is enough for the README's first example with %s", async (install) => {
+it.each(INSTALLERS)("the core-only command is enough for the README's in-memory example with %s", async (install) => {
   const project = temporaryFolder()
   cpSync(folder, project, { recursive: true })
   await runInShell(project, coreLine.replace('npm install', install))

@@ -8,7 +8,7 @@ import { runRecipe } from '../run-recipe.js'
 afterEach(() => void vi.useRealTimers())
 
 it.each(['setItem', 'setItemRaw'] as const)("%s keeps an item for the driver's TTL, not the library's", async (set) => {
-  const printed = blockWith('rare-cases.md', 'driverFor').replace('export function', 'const driverFor = function')
+  const printed = blockWith('tools.md', 'driverFor').replace('export function', 'const driverFor = function')
   const { driverFor } = await runRecipe(printed, { cacheDriver })
   vi.useFakeTimers({ toFake: ['Date', 'performance'] })
   const [pages, data] = ['pages', 'data'].map((base): any => createStorage({ driver: driverFor(base) }))

@@ -33,7 +33,6 @@ describe('memory limits in the documented examples', () => {
 
   it.each([
     ['../README.md', 'getPrice'],
-    ['../README.md', 'Promise.all'],
     ['../README.md', 'createCache'],
     ['../packages/core/README.md', 'getOrSet'],
     ['../packages/distributed/README.md', 'createCache'],
@@ -177,16 +176,18 @@ describe.runIf(requireRedis())('documented examples on Redis', () => {
   it('starts while Redis is down, and connects when it returns', async () => {
     const server = await startRedisServer()
     await server.stop()
+    // An invalidation rejects during an outage, as the README says.
+    const readsIn = (page: string) => blockWith(page, 'createCache').replace(/^await \w+\.invalidate\(.*/m, '')
     const [{ cache, console }, ...examples] = await Promise.all([
       runRecipe(blockWith('connecting.md', 'start()'), {}, server),
-      ...SHARED_EXAMPLES.map((page) => runRecipe(blockWith(page, 'createCache'), {}, server)),
+      ...SHARED_EXAMPLES.map((page) => runRecipe(readsIn(page), {}, server)),
     ])
     expect(console.error).toHaveBeenCalledOnce()
     const ada = { name: 'Ada' }
     for (const [index, example] of examples.entries()) {
-      // The README's example makes two concurrent calls.
-      const printed = SHARED_EXAMPLES[index] === '../README.md' ? [ada, ada] : ada
-      expect(example.console.log.mock.calls).toMatchObject([[printed]])
+      // The README's example reads twice.
+      const printed = SHARED_EXAMPLES[index] === '../README.md' ? [[ada], [ada]] : [[ada]]
+      expect(example.console.log.mock.calls).toEqual(printed)
     }
     const { theme } = await runRecipe(`const theme = await ${spanWith('when-the-cache-is-down.md', '.catch(')}`, {
       cache,
