@@ -4,6 +4,7 @@ packages:
   - simulation
   - examples
   - docs
+  - tests/features
   - scripts/typescript-7
 # Another version of pnpm must not fetch the one that package.json pins, which fails behind a mirror without signatures.
 pmOnFail: ignore

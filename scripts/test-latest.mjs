@@ -13,7 +13,7 @@ import { NPX_FOLDER } from './lib/command-line.mjs'
 import { pnpm, root, run, STANDALONE } from './lib/run.mjs'
 
 const FRAMEWORKS = 'tests/integrations/frameworks'
-const WORKSPACE = ['.', 'examples', 'packages/core', 'packages/decorators', 'packages/distributed']
+const WORKSPACE = ['.', 'examples', 'packages/core', 'packages/decorators', 'packages/distributed', 'tests/features']
 
 /** Dependencies that only move within their declared range, matched as `name@range`. */
 const KEEP_RANGE = [
@@ -33,6 +33,12 @@ const KEEP_RANGE = [
 
 const TESTS = [
   `${FRAMEWORKS}/`,
+  'tests/features/embedded-server/clients',
+  'tests/features/http-caching/',
+  'tests/features/redis/connections/multi-database',
+  'tests/features/redis/connections/user-client',
+  'tests/features/telemetry/',
+  'tests/features/values/recipes',
   'tests/integrations/adapters/express',
   'tests/integrations/adapters/http',
   'tests/integrations/adapters/own-stores',
@@ -50,9 +56,6 @@ const TESTS = [
   'packages/core/src/options/schema',
   'packages/core/src/integrations/telemetry/',
   'packages/decorators/src/keys/library-values',
-  'packages/distributed/src/codec/recipes',
-  'packages/distributed/src/embedded/clients',
-  'packages/distributed/src/redis/transport/topology/multi-database',
   'packages/distributed/src/redis/transport/topology/user-client',
 ]
 

@@ -71,7 +71,7 @@ describe('splitting random test cases into thirds', () => {
   })
 
   it("repeats the decorators' compiler tests in the deep run, which is the one that installs SWC", () => {
-    expect(filesOfDeepRun()).toContain('packages/decorators/src/wrapper/members.test.ts')
+    expect(filesOfDeepRun()).toContain('tests/features/memoization/members.test.ts')
   })
 
   it('gives every third a case, even if there are fewer than three cases', () => {

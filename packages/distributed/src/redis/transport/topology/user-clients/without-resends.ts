@@ -3,7 +3,7 @@
  * reply, so an increment could count twice. Their options can only turn that off for the whole client, and a Cluster
  * client resends regardless.
  *
- * This relies on two internals of their `Command` class, which `resends.deep.test.ts` checks against the oldest
+ * This relies on two internals of their `Command` class, which `user-client-resends.deep.test.ts` checks against the oldest
  * supported release and the latest one.
  */
 
