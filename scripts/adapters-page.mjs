@@ -59,7 +59,7 @@ function runTests() {
   const files = [...new Set(ADAPTERS.flatMap(([, , , ...suites]) => suites.flatMap((suite) => suite?.[0] ?? [])))]
   const args = [
     'run',
-    ...files.map((file) => `tests/integrations/${file}.deep.test.ts`),
+    ...files.map((file) => `tests/integrations/${file}.`),
     '--reporter=json',
     `--outputFile=${output}`,
   ]

@@ -1,4 +1,4 @@
-/** A few histories with steady traffic. `traffic.deep.test.ts` runs every backend, with more seeds. */
+/** A few histories with steady traffic. `traffic.isolated.deep.test.ts` runs every backend, with more seeds. */
 import { expect, it } from 'vitest'
 import { SeededRandom } from '../seeded-random.js'
 import { simulate } from '../simulate.js'

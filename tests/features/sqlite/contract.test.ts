@@ -1,4 +1,4 @@
-/** Runs the short form of the store contract on SQLite. `contract.deep.test.ts` runs all of it. */
+/** Runs the short form of the store contract on SQLite. `contract.isolated.deep.test.ts` runs all of it. */
 import { describe, it } from 'vitest'
 import { storeOf, tempPath } from '#kit/clients/cache-files.js'
 import { shortForm } from '../../../packages/core/test-support/short-form.js'

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest'
 import { temporaryFolder } from '#kit/servers/redis-server.js'
 import { deepSetupHint } from '../../../scripts/lib/deep-setup.mjs'
 
-const DEEP = 'tests/integrations/pg/scopes.deep.test.ts'
+const DEEP = 'tests/integrations/pg/scopes.isolated.deep.test.ts'
 
 it('a failed deep test names the command that sets it up, until the checkout has the frameworks and a build', () => {
   const checkout = temporaryFolder()

@@ -1,4 +1,4 @@
-/** The test decides when a server's errors arrive. `queued-parts.deep.test.ts` cuts real connections. */
+/** The test decides when a server's errors arrive. `queued-parts.isolated.deep.test.ts` cuts real connections. */
 
 import { tagsOfChangedParts } from '@mtaio/core/engine'
 import { withCache } from '@mtaio/decorators'

@@ -1,6 +1,6 @@
 /**
  * A full retry queue drops writes, and a later cleanup removes the entries that they affected. Filling a queue takes
- * too long for each test, so most trigger the overflow early. `overflow.deep.test.ts` uses real floods.
+ * too long for each test, so most trigger the overflow early. `overflow.isolated.deep.test.ts` uses real floods.
  */
 
 import type { Cache } from '@mtaio/core'

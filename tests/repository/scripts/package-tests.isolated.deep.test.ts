@@ -1,11 +1,10 @@
 /** Checks the standard monorepo commands: `pnpm -r test`, `turbo run test`, and `vitest` inside a package. */
 import { execFileSync } from 'node:child_process'
-import { appendFileSync, cpSync, mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs'
+import { appendFileSync, cpSync, globSync, mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { filesByProject } from '../../../scripts/lib/test-files.mjs'
 
 const root = fileURLToPath(new URL('../../../', import.meta.url))
 const folders = readdirSync(join(root, 'packages')).map((name) => `packages/${name}`)
@@ -26,20 +25,19 @@ function runTool(path: string, args: string[], cwd: string, env: Record<string, 
 }
 
 describe('vitest inside a package', () => {
-  it("finds the package's quick tests, and isolates the same files as npm test", () => {
+  it("finds the package's quick tests, and isolates each as its name says", () => {
     const output = runTool('vitest/vitest.mjs', ['list', '--filesOnly', '--json'], join(root, 'packages/core'))
     const listed: { file: string; projectName: string }[] = JSON.parse(output)
-    const files = filesByProject()
-    const expected = (['isolated', 'reloaded', 'shared'] as const).flatMap((project) =>
-      files[project].filter((path) => path.startsWith('packages/core/')).map((path) => [project, join(root, path)]),
-    )
+    const expected = globSync('packages/core/src/**/*.test.ts', { cwd: root })
+      .filter((path) => !path.endsWith('.deep.test.ts'))
+      .map((path) => [/\.(isolated|reloaded)\.test\.ts$/.exec(path)?.[1] ?? 'shared', join(root, path)])
     expect(expected).not.toEqual([])
     expect(listed.map(({ file, projectName }) => [projectName, resolve(file)]).sort()).toEqual(expected.sort())
   })
 
   it.each(folders)('is limited to %s by its config', async (folder) => {
     const { default: config } = await import(join(root, folder, 'vitest.config.ts'))
-    expect(config.test.projects[0].test.include).toEqual([`${folder}/**/*.test.ts`])
+    expect(config.test.projects[0].test.include).toEqual([`${folder}/**/*.isolated.test.ts`])
   })
 })
 

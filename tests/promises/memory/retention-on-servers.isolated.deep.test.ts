@@ -1,4 +1,4 @@
-/** The rows of `retention.deep.test.ts` that need Redis Cluster, PostgreSQL, or MySQL. */
+/** The rows of `retention.isolated.deep.test.ts` that need Redis Cluster, PostgreSQL, or MySQL. */
 import { randomUUID } from 'node:crypto'
 import { memoryLimit, TTLCache } from '@mtaio/core'
 import { followMysql } from '@mtaio/core/mysql'

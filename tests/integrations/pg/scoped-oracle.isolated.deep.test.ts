@@ -1,7 +1,7 @@
 /**
  * Two processes read through `cachedDriver` beside racing writes and troubles, and `history.ts` judges the age of each answer.
  *
- * Each row is a counter that one writer raises, so an answer shows which commits it lacks. `oracle.deep.test.ts` has the many
+ * Each row is a counter that one writer raises, so an answer shows which commits it lacks. `oracle.isolated.deep.test.ts` has the many
  * shapes of queries. `MTAIO_SEED` decides what is drawn, but not its timing. `MTAIO_CASES` scales the cycles.
  */
 import { setTimeout as sleep } from 'node:timers/promises'

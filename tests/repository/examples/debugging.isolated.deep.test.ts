@@ -13,7 +13,7 @@ import { startServer } from '../../integrations/frameworks/server.js'
 const root = fileURLToPath(new URL('../../..', import.meta.url))
 const mtaio = useCommand()
 
-/** Bundled from the sources, because `orm.deep.test.ts` may be compiling it at the same time. */
+/** Bundled from the sources, because `orm.isolated.deep.test.ts` may be compiling it at the same time. */
 async function startShop(CACHE_URL: string) {
   const outfile = join(root, 'examples/node_modules/.cache/debugging/shop.mjs')
   const entryPoints = [join(root, 'examples/orm/main.ts')]

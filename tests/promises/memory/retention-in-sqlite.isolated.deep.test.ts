@@ -1,4 +1,4 @@
-/** The checks of `retention.deep.test.ts`, for SQLite. */
+/** The checks of `retention.isolated.deep.test.ts`, for SQLite. */
 import { randomUUID } from 'node:crypto'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
