@@ -7,11 +7,11 @@ import { withCache } from '@mtaio/decorators'
 import { Keyv } from 'keyv'
 import { expect, it, vi } from 'vitest'
 import { openFile, tempPath } from '#kit/clients/cache-files.js'
-import './http.deep.test.js'
+import './http.isolated.deep.test.js'
 import './keyv.deep.test.js'
 import './next-handlers.deep.test.js'
 import './options.deep.test.js'
-import './sessions.deep.test.js'
+import './sessions.isolated.deep.test.js'
 
 vi.mock('./shared-cache.js', async (importOriginal) => {
   const files = await import('../../kit/clients/cache-files.js')
