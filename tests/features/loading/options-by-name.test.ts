@@ -1,6 +1,6 @@
 /** `checkLoading` names each option, so the compiler wouldn't notice one that it leaves out. */
 import { expect, it } from 'vitest'
-import { checkLoading } from './options.js'
+import { checkLoading } from '../../../packages/core/src/loading/options/options.js'
 
 const NAMES = Object.keys(checkLoading())
 

@@ -1,7 +1,7 @@
 /** What the store remembers to speed up the next lookup never changes a result, or keeps a request in memory. */
 import { describe, expect, it, vi } from 'vitest'
-import { runWithCore } from '../../test-support/core-process.js'
-import { TTLCache } from '../index.js'
+import { TTLCache } from '../../../packages/core/src/index.js'
+import { runWithCore } from '../../../packages/core/test-support/core-process.js'
 
 describe('a hit that follows an earlier hit', () => {
   it.each<[string, (cache: TTLCache<number>) => unknown, number | undefined]>([
