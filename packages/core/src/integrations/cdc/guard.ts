@@ -1,15 +1,16 @@
 /**
- * The tag guard is a process-wide registry of which follower invalidates which tags in each namespace.
+ * Records which follower invalidates which tags in each namespace.
  *
- * Caches check `scopes.tagGuard` before storing a loaded value, so it's never cached under a table tag that no follower
- * invalidates. They check `scopes.lag` before serving an entry, so it's treated as stale while its follower is lagging.
+ * A cache asks the tag guard before storing a value, so it's never cached under a table tag that no follower
+ * invalidates. It checks its own `lag` before serving an entry, so it's treated as stale while its follower is lagging.
  */
 import { CacheConfigError } from '@mtaio/exceptions'
 import type { Load } from '../../api/options.js'
-import { type Lag, type NamespaceName, type ScopedNamespace, scopes, type TagGuard } from '../../async/scope.js'
+import { scopes } from '../../async/scope.js'
 import { quoted } from '../../input/display.js'
-import type { LoadTarget } from '../../loading/load-target.js'
-import type { LoadRequest } from '../../loading/run.js'
+import type { Followed, Followers, Lag } from '../../isolation/followers.js'
+import type { CacheNamespace, LoadRequest, LoadTarget } from '../../loading/load-target.js'
+import { cdc, type TagGuard } from '../../loading/tag-guard.js'
 import { LimitedLoads } from './limited-loads.js'
 import type { LoadLimit } from './load-limit.js'
 import type { Dialect } from './source.js'
@@ -38,83 +39,88 @@ export interface GuardHandle {
   unregister(): void
 }
 
-interface Registration extends NamespaceName {
+type Namespace = Pick<CacheNamespace<unknown>, 'shared' | 'path'>
+
+interface Registration {
+  readonly path: string
   /** Maps each table's tag to its name. */
   readonly tables: ReadonlyMap<string, string>
   readonly follower: Guarded
 }
 
-interface FollowedCache {
-  readonly registrations: Set<Registration>
+/** The followers of one cache. */
+class CacheFollowers implements Followers, Lag {
+  readonly registrations = new Set<Registration>()
   /** Maps each namespace path to the tags of all tables that have ever been followed there. */
-  readonly everFollowed: Map<string, Set<string>>
+  readonly everFollowed = new Map<string, Set<string>>()
+  readonly #lagging = new Set<Registration>()
+
+  constructor(private readonly cache: Followed) {}
+
+  add(registration: Registration): GuardHandle {
+    const { path, tables } = registration
+    this.everFollowed.set(path, new Set([...(this.everFollowed.get(path) ?? []), ...tables.keys()]))
+    this.registrations.add(registration)
+    const setLagging = (isLagging: boolean): void => {
+      if (isLagging) this.#lagging.add(registration)
+      else this.#lagging.delete(registration)
+      this.cache.lag = this.#lagging.size > 0 ? this : undefined
+    }
+    return { setLagging, unregister: () => this.registrations.delete(registration) }
+  }
+
+  checkLag(): void {
+    for (const { follower } of this.registrations) follower.checkLag()
+  }
+
+  ageOf(path: string | undefined, tags: readonly string[] | undefined): number | undefined {
+    let age: number | undefined
+    for (const each of this.#lagging) {
+      const isThere = path === undefined || each.path === path
+      if (isThere && concerns(each, tags)) age = Math.max(age ?? 0, each.follower.excessLag())
+    }
+    return age
+  }
 }
 
-class FollowedTags implements TagGuard, Lag {
-  readonly #caches = new WeakMap<object, FollowedCache>()
+/** The one tag guard of the process. */
+class FollowedTags implements TagGuard {
   /**
    * Maps the tag of every table ever followed in this process to `'followPostgres'` or `'followMysql'`, for error
    * messages. `admits` looks tags up here instead of matching their prefix, because the application's own tags can also
    * start with `pg:`.
    */
   readonly #tableTags = new Map<string, string>()
-  readonly #lagging = new Set<Registration>()
   readonly #limitedLoads = new LimitedLoads()
 
-  register({ shared, path }: NamespaceName, names: readonly string[], follower: Guarded): GuardHandle {
-    const cache = this.#caches.get(shared) ?? { registrations: new Set(), everFollowed: new Map() }
-    this.#caches.set(shared, cache)
+  register({ shared, path }: Namespace, names: readonly string[], follower: Guarded): GuardHandle {
     const { tagPrefix, caller } = follower.dialect
     const tables = new Map(names.map((name) => [tableTag(tagPrefix, name), name]))
     for (const tag of tables.keys()) this.#tableTags.set(tag, caller)
-    cache.everFollowed.set(path, new Set([...(cache.everFollowed.get(path) ?? []), ...tables.keys()]))
-    const registration = { shared, path, tables, follower }
-    cache.registrations.add(registration)
-    const setLagging = (isLagging: boolean): void => {
-      if (isLagging) this.#lagging.add(registration)
-      else this.#lagging.delete(registration)
-      scopes.lag = this.#lagging.size > 0 ? this : undefined
-    }
-    return { setLagging, unregister: () => cache.registrations.delete(registration) }
-  }
-
-  beforeLookup({ shared }: NamespaceName): void {
-    for (const { follower } of this.#caches.get(shared)?.registrations ?? []) follower.checkLag()
-  }
-
-  /**
-   * Returns how long an entry with these tags has been stale because of follower lag, in milliseconds, or `undefined`
-   * if none of its followers is lagging.
-   */
-  ageOf(namespace: NamespaceName | undefined, tags: readonly string[] | undefined): number | undefined {
-    let age: number | undefined
-    for (const each of this.#lagging) {
-      const isThere = namespace === undefined || (each.shared === namespace.shared && each.path === namespace.path)
-      if (isThere && concerns(each, tags)) age = Math.max(age ?? 0, each.follower.excessLag())
-    }
-    return age
+    const followers = followersOf(shared) ?? new CacheFollowers(shared)
+    shared.followers = followers
+    return followers.add({ path, tables, follower })
   }
 
   /**
    * Wraps `load` to wait for a `LoadLimit` slot if it's tagged with a table whose follower is currently throttling
    * loads.
    */
-  limit<L>(namespace: ScopedNamespace, loadRequest: object, load: L): L {
-    const request = loadRequest as LoadRequest<unknown, unknown>
+  limit<T, Found>(namespace: LoadTarget<T, Found>, request: LoadRequest<T, Found>, load: Load<T>): Load<T> {
     const { key, options, found } = request
     const outerLoad = scopes.load
     if (outerLoad) this.#limitedLoads.release(outerLoad)
     // Never delay a load with `force: true`. It's either being used to overwrite the entry, or running inside a
     // database transaction, where it holds a connection that the other loads may be waiting for.
     if (options.force) return load
-    for (const each of this.#caches.get(namespace.shared)?.registrations ?? []) {
+    for (const each of followersOf(namespace.shared)?.registrations ?? []) {
       const { loadLimit } = each.follower
       if (each.path !== namespace.path || !loadLimit.isActive()) continue
       // Tags that come from nested loads or `setTags` aren't known until the loader runs, so also check the tags of the
       // entry that's being reloaded.
-      const replacedTags = (namespace as LoadTarget<unknown, unknown>).replacedTags?.(key, found)
+      const replacedTags = namespace.replacedTags?.(key, found)
       if (concerns(each, options.tags) || concerns(each, replacedTags)) {
-        return this.#limitedLoads.wrap(loadLimit, namespace, request, load as Load<unknown>) as L
+        return this.#limitedLoads.wrap(loadLimit, namespace, request, load)
       }
     }
     return load
@@ -126,10 +132,10 @@ class FollowedTags implements TagGuard, Lag {
    *
    * @throws `CacheConfigError` if a tag belongs to a table that was only ever followed in other namespaces or caches.
    */
-  admits(namespace: NamespaceName, tags: readonly string[] | undefined): boolean {
+  admits(namespace: Namespace, tags: readonly string[] | undefined): boolean {
     if (tags === undefined) return true
     const { shared, path } = namespace
-    const cache = this.#caches.get(shared)
+    const cache = followersOf(shared)
     let isAdmitted = true
     for (const tag of new Set(tags.map(tableTagIn))) {
       const caller = this.#tableTags.get(tag)
@@ -149,13 +155,17 @@ class FollowedTags implements TagGuard, Lag {
 
 /** Installs the process-wide tag guard, unless one is already installed. */
 export function installGuard(): void {
-  scopes.tagGuard ??= new FollowedTags()
+  cdc.tagGuard ??= new FollowedTags()
 }
 
 /** Registers a follower as responsible for these tables in a namespace. Call `installGuard` first. */
-export function register(namespace: NamespaceName, tables: readonly string[], follower: Guarded): GuardHandle {
+export function register(namespace: Namespace, tables: readonly string[], follower: Guarded): GuardHandle {
   // Cast instead of using `instanceof`, because the CommonJS and ESM builds share one guard but have separate classes.
-  return (scopes.tagGuard as FollowedTags).register(namespace, tables, follower)
+  return (cdc.tagGuard as FollowedTags).register(namespace, tables, follower)
+}
+
+function followersOf(cache: Followed): CacheFollowers | undefined {
+  return cache.followers as CacheFollowers | undefined
 }
 
 /** Whether any of the tags refers to one of the follower's tables. */

@@ -6,8 +6,8 @@
 import { CacheConfigError } from '@mtaio/exceptions'
 import type { Cache } from '../../api/cache.js'
 import { systemClock } from '../../async/clock.js'
-import type { ScopedNamespace } from '../../async/scope.js'
 import { FOREVER } from '../../input/duration.js'
+import type { CacheNamespace } from '../../loading/load-target.js'
 import { type AgedCursor, type Cursor, type CursorStore, lagOf } from './cursor.js'
 import type { Catalog, Dialect, Poll, Source } from './source.js'
 import type { Table } from './tables.js'
@@ -16,7 +16,7 @@ import { changedTags } from './tags.js'
 export interface InvalidatorDependencies {
   readonly cache: Cache
   /** The internal state of the cache's namespace, which the follower uses to report errors. */
-  readonly namespace: ScopedNamespace
+  readonly namespace: CacheNamespace<unknown>
   readonly tables: readonly Table[]
   readonly dialect: Dialect
   readonly source: Source

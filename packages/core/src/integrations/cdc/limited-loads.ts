@@ -4,10 +4,9 @@
  */
 
 import type { Load, LoadContext } from '../../api/options.js'
-import { type ScopedNamespace, type ScopedRun, scopes, withinThisLoad } from '../../async/scope.js'
-import type { CacheNamespace, LiveEntry } from '../../loading/load-target.js'
+import { type ScopedRun, scopes, withinThisLoad } from '../../async/scope.js'
+import type { CacheNamespace, LiveEntry, LoadRequest } from '../../loading/load-target.js'
 import { matchesFingerprint } from '../../loading/options/rules.js'
-import type { LoadRequest } from '../../loading/run.js'
 import { probeOf } from '../../local/internal-access.js'
 import { parseStored } from '../../options/schema.js'
 import type { LoadLimit, Slot } from './load-limit.js'
@@ -17,7 +16,7 @@ import type { LoadLimit, Slot } from './load-limit.js'
  * start together to be batched into one query.
  */
 interface Group<T> {
-  readonly namespace: ScopedNamespace
+  readonly namespace: CacheNamespace<T>
   readonly load: Load<T>
   readonly tags: readonly string[] | undefined
   readonly slot: Slot
@@ -45,7 +44,7 @@ export class LimitedLoads {
   }
 
   /** Returns a function that calls `load` once it has a slot. */
-  wrap<T>(limit: LoadLimit, namespace: ScopedNamespace, request: LoadRequest<T, unknown>, load: Load<T>): Load<T> {
+  wrap<T>(limit: LoadLimit, namespace: CacheNamespace<T>, request: LoadRequest<T, unknown>, load: Load<T>): Load<T> {
     return async (context: LoadContext<T>) => {
       const run = scopes.load
       if (run === undefined) return load(context)
@@ -71,7 +70,7 @@ export class LimitedLoads {
 
   #groupFor<T>(
     limit: LoadLimit,
-    namespace: ScopedNamespace,
+    namespace: CacheNamespace<T>,
     { options: { tags } }: LoadRequest<T, unknown>,
     load: Load<T>,
     isPart: boolean,
@@ -95,13 +94,14 @@ export class LimitedLoads {
  * it. Never rejects.
  */
 async function servableEntry<T>(
-  namespace: ScopedNamespace,
+  namespace: CacheNamespace<T>,
   { key, options, stale }: LoadRequest<T, unknown>,
 ): Promise<LiveEntry<T> | undefined> {
-  const isWithheld = (tags: readonly string[] | undefined): boolean => scopes.lag?.ageOf(namespace, tags) !== undefined
+  const isWithheld = (tags: readonly string[] | undefined): boolean =>
+    namespace.shared.lag?.ageOf(namespace.path, tags) !== undefined
   if (stale === undefined || isWithheld(options.tags)) return undefined
   try {
-    const entry = await probeOf(namespace as CacheNamespace<T>).liveEntry(key)
+    const entry = await probeOf(namespace).liveEntry(key)
     if (entry === undefined || isWithheld(entry.tags) || !matchesFingerprint(options, entry.fingerprint))
       return undefined
     return options.schema && (await parseStored(options.schema, entry.value)) === undefined ? undefined : entry
