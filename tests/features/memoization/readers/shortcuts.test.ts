@@ -113,6 +113,29 @@ describe('shortcuts', () => {
     expect(byKey.mock.calls.length).toBeLessThan(30)
   })
 
+  it('keep serving all calls after two spellings have met at one key', async () => {
+    const cache = new TTLCache()
+    const find = memoize(cache, async (id: number | string) => id, { namespace: 'one-conflict' })
+    const ids = [1, 2, 7, '7']
+    for (let pass = 0; pass < 3; pass++) for (const id of ids) await find(id)
+    const byKey = spyOnKeys(cache)
+    for (const id of ids) expect(await find(id)).toBe(id)
+    expect(byKey).not.toHaveBeenCalled()
+  })
+
+  it('follow keyOf when so many conflicts have occurred that every number moves to its exact key', async () => {
+    const cache = new TTLCache({ maxSize: 5000 })
+    let loads = 0
+    const find = memoize(cache, async (_: number | string) => ++loads, { namespace: 'many-conflicts' })
+    for (let pass = 0; pass < 3; pass++) await find(0)
+    for (let id = 1; id <= 1000; id++) {
+      await find(id)
+      await find(`${id}`)
+      const result = await find(0)
+      expect(await cache.get(find.keyOf(0))).toBe(result)
+    }
+  })
+
   it("aren't used with memoryLimit, which wouldn't count them", async () => {
     const cache = new TTLCache(memoryLimit('1mb'))
     const find = memoize(cache, async (argument: unknown) => argument)
