@@ -1,0 +1,27 @@
+import type { Cache } from '@mtaio/core'
+import { withCache } from '@mtaio/decorators'
+import type { Sql } from './database.js'
+
+export interface Summary {
+  open: number
+  nextDueOn: Temporal.PlainDate | null
+}
+
+/** One tenant's statistics. */
+export class Reports {
+  constructor(
+    readonly cache: Cache,
+    private readonly sql: Sql,
+    readonly tenant: string,
+  ) {}
+
+  @withCache((self) => self.cache, { namespace: 'Reports.summary', keyThis: (self) => self.tenant })
+  async summary(): Promise<Summary> {
+    const [summary] = await this.sql.read<Summary>(
+      `select count(*)::integer as open, min(due_on) as "nextDueOn"
+       from mtaio_tracker.issues where tenant = $1 and closed_at is null`,
+      [this.tenant],
+    )
+    return summary
+  }
+}
