@@ -21,7 +21,7 @@ async function microtasks(count: number): Promise<void> {
 /** Creates a loader whose target stores nothing. `Found` is the read's sequence number. */
 function openLoader(overrides: Partial<LoadTarget<string, number>>) {
   return new Loader<string, number>({
-    shared: { inheritsTags: false, hitListeners: undefined },
+    shared: { hitListeners: undefined },
     path: '',
     reportError: () => undefined,
     clock: new ManualClock(),
