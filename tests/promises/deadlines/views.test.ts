@@ -1,5 +1,4 @@
 /** `cache.with({ timeout, signal })` behaves the same on every backend, so that a program's tests can run in memory. */
-/// <reference lib="esnext.array" />
 import { type Cache, type CallOptions, TTLCache, withLock } from '@mtaio/core'
 import { memoize } from '@mtaio/decorators'
 import { type CreateCacheOptions, createCache } from '@mtaio/distributed'

@@ -1,6 +1,5 @@
 /** Each format of a value: as it is, compressed, encrypted, and by a codec of the user. */
 /// <reference lib="esnext.temporal" />
-/// <reference lib="esnext.float16" />
 import { CENTURY_MS, RECORDED_AT, type StoredCase } from './case.js'
 
 const bytes = Uint8Array.of(0, 1, 127, 128, 255)

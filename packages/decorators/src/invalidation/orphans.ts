@@ -18,8 +18,7 @@ export function removeOnceCollected(reader: Subject, self: unknown, { namespace,
   if (!hasOwnResults && reader.options.namespace !== undefined) return
   // Some Cloudflare Workers don't have `FinalizationRegistry`.
   if (isOriginal || typeof FinalizationRegistry !== 'function') return
-  const orphans = orphansByCache.get(namespace) ?? new Orphans(namespace)
-  orphansByCache.set(namespace, orphans)
+  const orphans = orphansByCache.getOrInsertComputed(namespace, () => new Orphans(namespace))
   orphans.watch(hasOwnResults ? self : reader)
 }
 

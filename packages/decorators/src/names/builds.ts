@@ -55,8 +55,9 @@ export class Build {
         // A deployment has replaced the file, so it no longer matches the code that this process is running.
         if (Math.floor(ctimeMs) > this.#loadedAt) return undefined
         const version = `${ctimeMs} ${content.length} ${script}`
-        const digest = scriptDigests.get(version) ?? crypto.createHash('sha256').update(content).digest('hex')
-        scriptDigests.set(version, digest)
+        const digest = scriptDigests.getOrInsertComputed(version, () =>
+          crypto.createHash('sha256').update(content).digest('hex'),
+        )
         digests.push(digest)
         hasSource ||= content.includes(source)
       }

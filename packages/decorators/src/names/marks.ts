@@ -21,9 +21,7 @@ const objectMarks = new WeakMap<object, string>()
 
 /** Returns the mark of an instance or a function, which no other object has. */
 export function markOfObject(object: object): string {
-  const mark = objectMarks.get(object) ?? uniqueMark()
-  objectMarks.set(object, mark)
-  return mark
+  return objectMarks.getOrInsertComputed(object, () => uniqueMark())
 }
 
 /** Returns the marks in a fingerprint that could be from `markOfObject`. */

@@ -11,9 +11,7 @@ export class WeakLists<T extends object> {
     // Some Cloudflare Workers don't have `WeakRef`. There, the lists stay empty.
     if (typeof WeakRef !== 'function') return
     if (--this.#additionsUntilSweep === 0) this.#sweep()
-    const list = this.#lists.get(name) ?? []
-    list.push(new WeakRef(item))
-    this.#lists.set(name, list)
+    this.#lists.getOrInsert(name, []).push(new WeakRef(item))
   }
 
   /** Yields the objects that still exist, newest first. */

@@ -23,7 +23,7 @@ async function runPostgres(args: string[]): Promise<void> {
     if (table === undefined)
       throw new CacheConfigError(`${quote(word)} must have the form TABLE or TABLE:COLUMN,…, as in ${EXAMPLE}`)
     const columns = list.split(',').flatMap((column) => column.trim() || [])
-    tables.set(table, [...(tables.get(table) ?? []), ...columns])
+    tables.getOrInsert(table, []).push(...columns)
   }
   print(postgresSetup(Object.fromEntries(tables)).trimEnd())
 }

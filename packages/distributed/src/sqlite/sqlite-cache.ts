@@ -68,7 +68,6 @@ const origins = new WeakMap<Clock, number>()
 
 function epochTimeOf(clock: Clock | undefined): () => number {
   if (clock === undefined) return () => Date.now()
-  const origin = origins.get(clock) ?? Date.now() - clock.now()
-  origins.set(clock, origin)
+  const origin = origins.getOrInsertComputed(clock, () => Date.now() - clock.now())
   return () => Math.floor(origin + clock.now())
 }

@@ -20,7 +20,6 @@ const companions = new WeakMap<object, Cache>()
 export function bookkeepingFor<T>(cache: Cache, name: string): Cache<T> {
   const { kind, namespace: owner } = internalsOf(cache)
   if (kind === 'shared') return claimed(cache.namespace<T>(name))
-  const companion = companions.get(owner) ?? new TTLCache({ maxSize: MAX_LOCAL_RECORDS })
-  companions.set(owner, companion)
+  const companion = companions.getOrInsertComputed(owner, () => new TTLCache({ maxSize: MAX_LOCAL_RECORDS }))
   return companion.namespace<T>(name)
 }

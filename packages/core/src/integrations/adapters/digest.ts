@@ -6,7 +6,7 @@ export async function digestOf(text: string): Promise<string> {
     if (hash) return hash.update(text).digest('base64')
   }
   const digest = await crypto.subtle.digest('SHA-256', new TextEncoder().encode(text))
-  return btoa(String.fromCharCode(...new Uint8Array(digest)))
+  return new Uint8Array(digest).toBase64()
 }
 
 /**

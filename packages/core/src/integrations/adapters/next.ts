@@ -129,8 +129,7 @@ export function createCacheHandler(
   const identities = new Map<string, Promise<BuildIdentity | undefined>>()
   const identityOf = async ({ fs, serverDistDir }: RequestContext): Promise<BuildIdentity | undefined> => {
     if (!fs || !serverDistDir) return undefined
-    const identity = identities.get(serverDistDir) ?? identifyBuild(fs, serverDistDir)
-    identities.set(serverDistDir, identity)
+    const identity = identities.getOrInsertComputed(serverDistDir, () => identifyBuild(fs, serverDistDir))
     // Forget a failed read so that the next request retries it.
     identity.catch(() => identities.delete(serverDistDir))
     return identity

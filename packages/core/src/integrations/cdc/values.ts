@@ -31,8 +31,7 @@ export function uuidOf(value: unknown): string | undefined {
 
 export function hexOf(value: unknown): string | undefined {
   if (!ArrayBuffer.isView(value)) return undefined
-  const bytes = new Uint8Array(value.buffer, value.byteOffset, value.byteLength)
-  return Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('')
+  return new Uint8Array(value.buffer, value.byteOffset, value.byteLength).toHex()
 }
 
 export const EXPECTED_DATE = "a Temporal.PlainDate or a string such as '2030-12-31'"

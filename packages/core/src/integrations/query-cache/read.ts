@@ -50,7 +50,7 @@ const QUERY_HAS_FAILED = 'it has failed'
 export class Read {
   /** Resolves with pg's `Result`. */
   readonly answer: Promise<unknown>
-  #resolve!: (result: unknown) => void
+  readonly #resolve: (result: unknown) => void
   #isReadOnly = false
   readonly #calledAt = systemClock.now()
   readonly #waitedBefore: number
@@ -64,9 +64,9 @@ export class Read {
     private readonly statement: Statement,
     private readonly caller: Caller,
   ) {
-    this.answer = new Promise((resolve) => {
-      this.#resolve = resolve
-    })
+    const { promise, resolve } = Promise.withResolvers()
+    this.answer = promise
+    this.#resolve = resolve
     this.#waitedBefore = connectionState.waitedForCache
     connectionState.unsent.add(this)
   }

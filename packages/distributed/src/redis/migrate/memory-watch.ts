@@ -26,8 +26,7 @@ export class MemoryWatch {
     const infos = await this.run.askMasters(replica, ['INFO'])
     if (infos === undefined) return
     const evicted = infos.reduce((sum, info) => sum + numberIn(info, 'evicted_keys'), 0)
-    const before = this.#evictedBefore.get(replica) ?? evicted
-    this.#evictedBefore.set(replica, before)
+    const before = this.#evictedBefore.getOrInsert(replica, evicted)
     if (evicted > before) throw serverIsFull(replica, `has evicted ${evicted - before} keys during the migration`)
     if (infos.some(isAboutToEvict)) throw serverIsFull(replica, 'is nearly full, and would evict entries to make room')
   }

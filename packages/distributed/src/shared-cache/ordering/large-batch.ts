@@ -29,7 +29,7 @@ export class LargeBatch implements OperationCounter {
   #waiting: Map<string, number> | undefined
   readonly #weightPerKey: number
   #open: number
-  #end!: () => void
+  readonly #end = Promise.withResolvers<void>()
   /** How many more keys can be queued right now. */
   #room = 0
   #isSubmitting = false
@@ -42,7 +42,7 @@ export class LargeBatch implements OperationCounter {
     private readonly requestAt: (index: number) => Request,
     private readonly owner: BatchOwner,
   ) {
-    this.ended = new Promise((resolve) => (this.#end = resolve))
+    this.ended = this.#end.promise
     this.#open = keys.length
     const weight = keys.reduce((sum, _, index) => sum + weightOf(requestAt(index), BYTES_PER_KEY), 0)
     this.#weightPerKey = Math.ceil(weight / keys.length)
@@ -80,7 +80,7 @@ export class LargeBatch implements OperationCounter {
     this.owner.budget.bytes -= this.#weightPerKey
     if (--this.#open > 0) return this.advance(1)
     this.owner.onEnd()
-    this.#end()
+    this.#end.resolve()
   }
 
   /** Whether any unqueued key starts with the prefix. O(keys). */

@@ -27,8 +27,11 @@ export class Changes<Table> {
   /** @param keys - The changed row keys, such as `id=7`, or `null` if any row may have changed. */
   add(table: Table, transaction: Position, keys: readonly string[] | null): void {
     if (this.isWhole(table, transaction)) return
-    const changes = this.#tables.get(table) ?? { latest: transaction, whole: undefined, keys: new Map() }
-    this.#tables.set(table, changes)
+    const changes = this.#tables.getOrInsertComputed(table, () => ({
+      latest: transaction,
+      whole: undefined,
+      keys: new Map(),
+    }))
     changes.latest = transaction
     this.#keyCount -= changes.keys.size
     for (const key of keys ?? []) changes.keys.set(key, transaction)

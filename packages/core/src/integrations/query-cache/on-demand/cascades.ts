@@ -63,8 +63,8 @@ export class Cascades {
         parentWords: key.parentColumns.map(lastWordOf),
         childUpdate: { truncates: false, deletes: false, assigns: key.childColumns.map(lastWordOf) },
       }
-      append(this.#byParentOid, key.parent, reference)
-      append(this.#byParentWord, lastWordOf(key.parentName), reference)
+      this.#byParentOid.getOrInsert(key.parent, []).push(reference)
+      this.#byParentWord.getOrInsert(lastWordOf(key.parentName), []).push(reference)
       for (const word of reference.parentWords) this.#referencedColumns.add(word)
     }
   }
@@ -100,7 +100,7 @@ export class Cascades {
         for (const effect of effectsOf(change, reference)) {
           // Skip changes that were already visited, because foreign keys can form cycles.
           if (reached.get(reference.child)?.includes(effect)) continue
-          append(reached, reference.child, effect)
+          reached.getOrInsert(reference.child, []).push(effect)
           pending.push({ references: this.#byParentOid.get(reference.child) ?? [], change: effect })
         }
       }
@@ -119,10 +119,4 @@ function effectsOf(change: RowChange, { onDelete, onUpdate, parentWords, childUp
   // update would otherwise affect the child tables.
   if (CHANGES_ROWS.has(onUpdate) && parentWords.some((word) => change.assigns.includes(word))) effects.push(childUpdate)
   return effects
-}
-
-function append<T>(lists: Map<string, T[]>, key: string, item: T): void {
-  const list = lists.get(key)
-  if (list === undefined) lists.set(key, [item])
-  else list.push(item)
 }

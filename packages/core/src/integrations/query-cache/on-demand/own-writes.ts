@@ -81,7 +81,7 @@ export class OwnWrites {
     this.#tagsByWord = new Map()
     for (const { name, tag } of tables) {
       const word = lastWordOf(name)
-      this.#tagsByWord.set(word, [...(this.#tagsByWord.get(word) ?? []), tag])
+      this.#tagsByWord.getOrInsert(word, []).push(tag)
     }
   }
 

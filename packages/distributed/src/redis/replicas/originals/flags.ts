@@ -56,10 +56,10 @@ export class OriginalsFlags {
     if (!server.isReplicated || server.deps.isVisitor || server.slotStrategy.kind === 'slotted') return false
     const at = server.deps.clock.now()
     const { connection } = server.restartCheck
-    const sightings = this.#sightings.get(space) ?? new Map<Replica, Sighting>()
+    const sightings = this.#sightings.getOrInsertComputed(space, () => new Map())
     const last = sightings.get(server)
     if (last?.connection === connection && at < last.at + TRUSTED_FOR) return false
-    this.#sightings.set(space, sightings.set(server, { at, connection }))
+    sightings.set(server, { at, connection })
     return true
   }
 }

@@ -108,11 +108,7 @@ export class ClusterLayout {
   }
 
   serverAt(address: string): ClusterServer {
-    let server = this.servers.get(address)
-    if (server === undefined) {
-      server = this.createServer(this.addressOf(address))
-      this.servers.set(address, server)
-    }
+    const server = this.servers.getOrInsertComputed(address, () => this.createServer(this.addressOf(address)))
     server.namedAt = this.context.tracker.clock.now()
     return server
   }

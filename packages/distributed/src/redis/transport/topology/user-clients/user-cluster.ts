@@ -141,9 +141,10 @@ export class UserCluster implements Topology {
   private openOwn(name: string, address: NodeAddress): Endpoint {
     if (this.isClosed) throw closedError(name)
     const onConnected = (): void => void this.connectionCount++
-    const endpoint = this.ownEndpoints.get(name) ?? new Endpoint(address, this.context.tracker, { onConnected })
-    this.ownEndpoints.set(name, endpoint)
-    return endpoint
+    return this.ownEndpoints.getOrInsertComputed(
+      name,
+      () => new Endpoint(address, this.context.tracker, { onConnected }),
+    )
   }
 
   private connectionOver(name: string, send: Send): ClientConnection {
