@@ -7,7 +7,6 @@ const turn = () => new Promise((resolve) => setImmediate(resolve))
 function open(entries: Record<string, unknown>, overrides: Partial<TransactionBackend<unknown, string, string>> = {}) {
   const log = { reads: [] as string[], released: [] as string[], commits: [] as unknown[] }
   const txn = new StagedTransaction<unknown, string, string>({
-    withStaleWindows: (checked) => checked,
     defaultTtl: 1000,
     checkOpen: () => undefined,
     read: async (key) => {
