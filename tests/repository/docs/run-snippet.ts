@@ -1,6 +1,7 @@
 /** Runs a snippet as a module in a process of its own. */
 import { execFile } from 'node:child_process'
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
+import { stripTypeScriptTypes } from 'node:module'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { build } from 'esbuild'
@@ -16,20 +17,33 @@ await import('./snippet.mjs')
 setTimeout(() => process.exit(), ${GRACE_MS}).unref()
 `
 
+const DECORATOR = /^\s*@\w/m
+
+/**
+ * Prepares a snippet as its reader would: with Node.js's type stripping, unless it has decorators, which need a compiler.
+ *
+ * @throws if Node.js can't run its syntax, such as an enum or a parameter property.
+ */
+export function sourceOf({ setup, code }: Snippet): { contents: string; loader: 'js' | 'ts' } {
+  const source = setup + code
+  if (DECORATOR.test(source)) return { contents: source, loader: 'ts' }
+  return { contents: stripTypeScriptTypes(source), loader: 'js' }
+}
+
 /**
  * Runs a snippet. The result is `ok` unless it threw, rejected, or didn't finish within 20 s. `output` is everything
  * that it printed.
  */
 export async function runSnippet(
   root: string,
-  { page, line, setup, code }: Snippet,
+  snippet: Snippet,
   alias: Record<string, string>,
 ): Promise<{ ok: boolean; output: string }> {
   const folder = await mkdtemp(join(tmpdir(), 'mtaio-snippet-'))
   try {
     await build({
       ...FOR_NODE,
-      stdin: { contents: setup + code, resolveDir: join(root, 'tests'), loader: 'ts', sourcefile: `${page}:${line}` },
+      stdin: { ...sourceOf(snippet), resolveDir: join(root, 'tests'), sourcefile: `${snippet.page}:${snippet.line}` },
       outfile: join(folder, 'snippet.mjs'),
       alias,
       plugins: [await bundledSources(root, alias)],

@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { workspaceAlias } from '../../../scripts/lib/sources.mjs'
-import { runSnippet } from './run-snippet.js'
+import { runSnippet, sourceOf } from './run-snippet.js'
 import { withNodes } from './snippet-nodes.js'
 import { type Snippet, snippetsOf } from './snippets.js'
 import { typeCheck } from './type-check.js'
@@ -35,6 +35,8 @@ describe('documentation snippets compile', () => {
 
   it.each(snippets.map((snippet) => [nameOf(snippet), snippet] as const))('%s', (_name, snippet) => {
     expect(complaints.get(snippet)).toEqual([])
+    // This also covers the snippets that don't run.
+    expect(() => sourceOf(snippet)).not.toThrow()
   })
 })
 
@@ -93,6 +95,13 @@ describe('the snippet test harness', () => {
     expect(thrown).toEqual({ ok: false, output: expect.stringContaining('as it must') })
     const left = await runSnippet(root, snippet(`Promise.reject(new Error('left alone'))\n`), workspaceAlias)
     expect(left).toEqual({ ok: false, output: expect.stringContaining('left alone') })
+  })
+
+  it("rejects syntax that Node.js can't strip, unless the snippet has a decorator", async () => {
+    const withMethod = (method: string) => snippet(`class Link {\n constructor(readonly url: URL) {}\n ${method}\n}\n`)
+    await expect(runSnippet(root, withMethod('open() {}'), workspaceAlias)).rejects.toThrow('parameter property')
+    const decorated = { ...withMethod('@keep open() {}'), setup: 'const keep = () => {}\n' }
+    expect(await runSnippet(root, decorated, workspaceAlias)).toEqual({ ok: true, output: '' })
   })
 
   it('fails a snippet that never finishes', async () => {
