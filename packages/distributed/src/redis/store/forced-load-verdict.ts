@@ -21,41 +21,73 @@ export interface BegunLoad {
 }
 
 /**
- * Decides what a forced load does with the record that the read `later` found:
+ * What a forced load does with the record that it finds when it has finished:
  *
  * - `'replace'`: the key wasn't written or deleted during the load, and no later forced load has finished.
  * - `'keep'`: the record holds no value from before the load.
  * - `'delete'`: neither is certain. This costs a miss, but can't leave a stale value.
+ *
+ * *Earlier* and *later* compare the record's version with the load's ticket.
  */
-export function verdictOn(
-  replicas: ReplicaSet,
-  { space, name, found }: BegunLoad,
-  later: RedisLookup,
-): 'replace' | 'keep' | 'delete' {
+const VERDICTS = {
+  unchanged: 'replace',
+  'earlier load over the record that was read': 'replace',
+  'earlier forced load': 'replace',
+
+  'later forced load': 'keep',
+  'later load': 'keep',
+  write: 'keep',
+  deletion: 'keep',
+
+  // A gap stands in for a record on an unreachable replica, so its kind means nothing.
+  gap: 'delete',
+  'write that may hold a value from before the load': 'delete',
+  expiry: 'delete',
+  'load that may have begun earlier': 'delete',
+} as const
+
+type Case = keyof typeof VERDICTS
+
+/** @param later - A read that followed the load. */
+export function verdictOn(replicas: ReplicaSet, load: BegunLoad, later: RedisLookup): (typeof VERDICTS)[Case] {
+  return VERDICTS[caseOf(replicas, load, later)]
+}
+
+/** The first case that applies wins. */
+function caseOf(replicas: ReplicaSet, load: BegunLoad, later: RedisLookup): Case {
+  const { found } = load
   const { version, entry, record } = later
-  if (compareVersions(version, found.version) <= 0) return 'replace'
+  if (compareVersions(version, found.version) <= 0) return 'unchanged'
   const kind = kindOf(version)
   const isEarlier = !isAfterTicket(found, version)
   const holdsOldValue = entry !== undefined && entry.payloadSum === found.entry?.payloadSum
   // An increment can advance the version as little as a renewal does.
   const isIncrement = kind === 'write' && entry !== undefined && !holdsOldValue
-  if (isEarlier && !isIncrement && isLoadedOver(version, found.version)) return 'replace'
-  // A gap stands in for a record on an unreachable replica, so its kind means nothing.
-  if (record !== undefined && isGap(record.bytes)) return 'delete'
-  if (kind === 'refresh') return isEarlier ? 'replace' : 'keep'
-  // Increments can add up to zero, so an unchanged value alone doesn't suggest a renewal.
-  const mayBeRenewal = holdsOldValue && !isBeyondRenewals(version, found.version)
-  if (kind === 'write') return isEarlier && (mayBeRenewal || found.mayLackWrite) ? 'delete' : 'keep'
-  if (later.state === 'deleted') return 'keep'
-  if (isEarlier || kind === 'expiry') return 'delete'
-  // An ordinary load's value is dated by the record or invalidation that it read. It's from a later load if that can't
-  // have escaped this load's read.
-  if (kind === 'load') return found.mayLackWrite ? 'delete' : 'keep'
-  const format = replicas.format
+  if (isEarlier && !isIncrement && isLoadedOver(version, found.version))
+    return 'earlier load over the record that was read'
+  if (record !== undefined && isGap(record.bytes)) return 'gap'
+  if (kind === 'refresh') return isEarlier ? 'earlier forced load' : 'later forced load'
+  if (kind === 'write') {
+    // Increments can add up to zero, so an unchanged value alone doesn't suggest a renewal.
+    const mayBeRenewal = holdsOldValue && !isBeyondRenewals(version, found.version)
+    const mayBeOld = isEarlier && (mayBeRenewal || found.mayLackWrite)
+    return mayBeOld ? 'write that may hold a value from before the load' : 'write'
+  }
+  if (later.state === 'deleted') return 'deletion'
+  if (kind === 'expiry') return 'expiry'
+  return !isEarlier && isFromLaterLoad(replicas, load, later) ? 'later load' : 'load that may have begun earlier'
+}
+
+/**
+ * An ordinary load's value is dated by the record or invalidation that it read. It's from a later load if that can't
+ * have escaped this load's read.
+ */
+function isFromLaterLoad({ format }: ReplicaSet, { space, name, found }: BegunLoad, later: RedisLookup): boolean {
+  if (kindOf(later.version) === 'load') return !found.mayLackWrite
   const markers = [...format.keysToRead(space, space.keyOf(name)), ...format.tagKeysToRead(space, tagsReadBy(found))]
   const isOrigin = (key: string): boolean =>
-    later.responses.some((response) => response.marker(key)?.invalidated === instantOf(version))
-  return markers.some(isOrigin) ? 'keep' : 'delete'
+    later.responses.some((response) => response.marker(key)?.invalidated === instantOf(later.version))
+  return markers.some(isOrigin)
 }
 
 export function tagsReadBy({ tags, record }: RedisLookup): string[] {
