@@ -29,6 +29,19 @@ import { forgetEarlierUse, removeLeftovers } from './leftovers.js'
 /** How long to wait after an attempt that failed, or found the servers unready for a step, in ms. */
 const RETRY_AFTER = 1000
 
+/** A change of the stored list that this client is about to announce. */
+interface Step {
+  readonly stored: StoredList
+  readonly target: ServerList
+  /** The servers of the stored list. */
+  readonly current: readonly Replica[]
+  /**
+   * Whether a removal goes ahead without a resync. No client is left that could resync the remaining servers, so a dead
+   * one would otherwise block its own removal forever.
+   */
+  readonly isOverdue: boolean
+}
+
 export class ListChanger {
   #running: Promise<void> | undefined
   /** In ms on the monotonic clock. */
@@ -112,48 +125,71 @@ export class ListChanger {
 
   /** Announces the next step if it's due and safe. */
   async #announceIfReady(stored: StoredList): Promise<boolean> {
-    const { replicas } = this
-    const { lists, time } = replicas
+    const { lists, notes, wanted, all } = this.replicas
+    const step = this.#planStep(stored)
+    if (step === undefined) return false
+    // Servers that aren't listed yet aren't polled, and may know of a later state.
+    const unread = wanted.filter((server) => !all.includes(server))
+    await Promise.all(unread.map((server) => server.timeCheck.join().answered.then(() => lists.read(server))))
+    await notes.pollNow()
+    const servers = [...lists.serversOf(step.target).values()]
+    if (!this.#isReady(step, servers)) return false
+    await this.#prepare(step, servers)
+    return this.#isReady(step, servers) && this.#announce(step, servers)
+  }
+
+  /** Returns the next step toward this client's list, if one is due. */
+  #planStep(stored: StoredList): Step | undefined {
+    const { lists, time } = this.replicas
     const { list, wish, wishedAt } = stored
-    const current = [...lists.serversOf(list).values()]
     const canCopy = this.#canCopy(list)
     const target = stepToward(list, lists.wanted, canCopy)
     const shrinks = isRemoval(list, target)
     const isGranted = isSameList(wish, shrinks ? target : lists.wanted) && time.now() >= wishedAt + wishTimeOf(list)
     // A removal may begin with a step that only adds replicas.
-    if (!(shrinks || isRemoval(list, lists.wanted) || isGranted) || target.ids.length === 0) return false
-    // No client is left that could resync the remaining servers, so a dead one would block its own removal forever.
-    const isOverdue = shrinks && isGranted && !canCopy
+    const isDue = shrinks || isRemoval(list, lists.wanted) || isGranted
+    if (!isDue || target.ids.length === 0) return undefined
+    return { stored, target, current: [...lists.serversOf(list).values()], isOverdue: shrinks && isGranted && !canCopy }
+  }
 
-    // Servers that aren't listed yet aren't polled, and may know of a later state.
-    const unread = replicas.wanted.filter((server) => !replicas.all.includes(server))
-    await Promise.all(unread.map((server) => server.timeCheck.join().answered.then(() => lists.read(server))))
-    await replicas.notes.pollNow()
-    const servers = [...lists.serversOf(target).values()]
-    const isUnchanged = (): boolean => lists.stored === stored && !replicas.isClosed
-    const isReady = (): boolean =>
-      isUnchanged() &&
+  /** Whether the step is safe right now, so check again after each wait. `servers` are those of its target. */
+  #isReady({ stored, target, isOverdue }: Step, servers: readonly Replica[]): boolean {
+    const { lists, wanted } = this.replicas
+    return (
+      this.#isCurrent(stored) &&
       lists.isRequested &&
-      replicas.wanted.every((server) => lists.hasRead(server) || (isOverdue && !server.isUp)) &&
+      wanted.every((server) => lists.hasRead(server) || (isOverdue && !server.isUp)) &&
       servers.length === target.ids.length &&
       servers.every(({ isUp }) => isUp) &&
       this.#obstaclesTo(stored, target).every(({ isAbandoned }) => isOverdue && isAbandoned)
-    if (!isReady()) return false
+    )
+  }
 
+  #isCurrent(stored: StoredList): boolean {
+    return this.replicas.lists.stored === stored && !this.replicas.isClosed
+  }
+
+  /** Removes the data that the servers must not serve under the new list. */
+  async #prepare({ stored, target, current, isOverdue }: Step, servers: readonly Replica[]): Promise<void> {
+    const { replicas } = this
     for (const server of servers) {
       if (!current.includes(server)) await forgetEarlierUse(replicas, server)
       // Clients of one server don't read the notes that would keep them from using its stale values.
       const staleUntil = isOverdue && target.ids.length === 1 ? replicas.notes.missedUntil(server) : 0
-      await removeLeftovers(replicas, server, list, staleUntil, isUnchanged)
+      await removeLeftovers(replicas, server, stored.list, staleUntil, () => this.#isCurrent(stored))
     }
     await replicas.notes.pollNow()
-    if (!isReady()) return false
+  }
+
+  async #announce(step: Step, servers: readonly Replica[]): Promise<boolean> {
+    const { discards, time } = this.replicas
+    const { stored, target } = step
     const obstacles = this.#obstaclesTo(stored, target)
     if (obstacles.length > 0) {
       // A server that has missed writes may be the only one that a later client reaches, so it needs the notes too.
       const errors = await Promise.all(obstacles.flatMap((note) => servers.map((server) => storeNote(server, note))))
-      if (errors.some(Boolean) || !isReady()) return false
-      replicas.discards.onEarlyRemoval(list.ids.filter((id) => !target.ids.includes(id)))
+      if (errors.some(Boolean) || !this.#isReady(step, servers)) return false
+      discards.onEarlyRemoval(stored.list.ids.filter((id) => !target.ids.includes(id)))
     }
     await this.#store({ ...stored, next: { list: target, at: Math.ceil(time.now()) + STEP_NOTICE } })
     return true
