@@ -18,8 +18,8 @@ const companions = new WeakMap<object, Cache>()
  * cache. Otherwise, it would displace entries, and most eviction policies would drop a new record immediately.
  */
 export function bookkeepingFor<T>(cache: Cache, name: string): Cache<T> {
-  const { kind, namespace: owner } = internalsOf(cache)
+  const { kind, namespace } = internalsOf(cache)
   if (kind === 'shared') return claimed(cache.namespace<T>(name))
-  const companion = companions.getOrInsertComputed(owner, () => new TTLCache({ maxSize: MAX_LOCAL_RECORDS }))
+  const companion = companions.getOrInsertComputed(namespace, () => new TTLCache({ maxSize: MAX_LOCAL_RECORDS }))
   return companion.namespace<T>(name)
 }

@@ -16,7 +16,7 @@ export type Failure<T> = Answer<T> & { readonly error: unknown }
 /** Marks an answer that callers must not share: a value in a cache whose hits are copies, or a reply to one visitor. */
 export interface Exclusive<T> {
   /** The only `LoadRequest` that may receive the original. */
-  readonly owner: object | undefined
+  readonly requester: object | undefined
   /** Copies a value for another caller. Without it, as for a reply or stream, those callers load alone. */
   readonly copy?: (() => MaybePromise<T>) | undefined
 }
