@@ -10,7 +10,10 @@ import type { NamespaceState } from '../namespace-state.js'
 import type { NewValue, Writes } from '../writes.js'
 
 /** The `Writes` methods that are deferred inside a database transaction. */
-export type DeferrableWrites<T> = Pick<Writes<T>, 'set' | 'setMany' | 'delete' | 'deleteMany' | 'refuse'>
+export type DeferrableWrites<T> = Pick<
+  Writes<T>,
+  'set' | 'setMany' | 'delete' | 'deleteUnread' | 'deleteMany' | 'refuse'
+>
 
 export class TransactionInvalidations<T> implements DeferrableWrites<T> {
   /** @param open - Returns the cache handle to use when the deferred invalidations are applied. */
@@ -44,6 +47,11 @@ export class TransactionInvalidations<T> implements DeferrableWrites<T> {
 
   delete(key: string): Promise<boolean> {
     return this.#deferKey('deleteMany', key)
+  }
+
+  async deleteUnread(key: string): Promise<void> {
+    this.state.entries.checkKey(key)
+    await this.defer('deleteMany', [key])
   }
 
   async deleteMany(keys: readonly string[]): Promise<Map<string, boolean>> {
