@@ -66,9 +66,9 @@ describe.runIf(requireRedis())('from a second Redis client', () => {
     },
   )
 
-  it('cachePut stores the result for an object in three round trips', async () => {
+  it('cachePut stores the result for an object in two round trips', async () => {
     const { find, writers, roundTripsOf } = await setUp()
-    expect(await roundTripsOf(() => writers.cachePut({ id: '7' }))).toBe(3)
+    expect(await roundTripsOf(() => writers.cachePut({ id: '7' }))).toBe(2)
     expect(await find({ id: '7' })).toBe('new')
   })
 })
