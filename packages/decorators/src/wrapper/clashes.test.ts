@@ -1,3 +1,4 @@
+import { setImmediate } from 'node:timers/promises'
 import { TTLCache } from '@mtaio/core'
 import { expect, it } from 'vitest'
 import { asShared } from '#kit/clients/as-shared.js'
@@ -47,13 +48,13 @@ describeConventions(({ run }) => {
     expect(await Promise.all(advised.map((each) => each.find(7)))).toEqual(['users', 'orders'])
   })
 
-  /** Declares a service whose decorator was pasted from another's. */
+  /** Declares a service whose decorator was pasted from another's. Its query takes a turn, so that parallel calls overlap. */
   const service = (name: string, cache: unknown, options: object = shared) =>
-    run<any>(`class ${name} { @withCache(cache, options) async find(id) { return '${name}' } }; return new ${name}()`, {
-      ...decorators,
-      cache,
-      options,
-    })
+    run<any>(
+      `class ${name} { @withCache(cache, options) async find(id) { return setImmediate('${name}') } }
+      return new ${name}()`,
+      { ...decorators, cache, options, setImmediate },
+    )
 
   it.each([
     ['keyThis: null', shared],
