@@ -1,6 +1,6 @@
 /** Fetches records in Redis Cluster, where all of a command's keys must be in the same slot. */
 import type { CacheError } from '@mtaio/exceptions'
-import type { Marker } from '../format/marker.js'
+import { decodeMarkers } from '../format/marker.js'
 import {
   type Deliver,
   type Fetch,
@@ -10,13 +10,11 @@ import {
   requestHeader,
   valuesIn,
 } from '../per-server/commands/fetch.js'
-import type { RecordFormat } from '../per-server/format.js'
 import type { CommandResult, RemoteServer } from '../per-server/remote-server.js'
 import type { Slots } from './slots.js'
 
 interface FetchSource {
   readonly server: RemoteServer
-  readonly format: RecordFormat
   readonly slots: Slots
 }
 
@@ -38,7 +36,7 @@ export function fetchBySlot(source: FetchSource, fetches: readonly Fetch[], deli
  *   individually.
  */
 function fetchOne(
-  { server, format, slots }: FetchSource,
+  { server, slots }: FetchSource,
   fetch: Fetch,
   shared: Map<string, Promise<CommandResult>> | undefined,
   deliver: Deliver,
@@ -47,7 +45,7 @@ function fetchOne(
   const slot = key === undefined ? -1 : slots.of(key)
   const near = shared === undefined ? [] : markerKeys.filter((marker) => slots.of(marker) === slot)
   if (key !== undefined && headerBytes === 0 && near.length === markerKeys.length && moreKeys.length === 0) {
-    return fetchTogether(server, format, [fetch], deliver)
+    return fetchTogether(server, [fetch], deliver)
   }
   const far = [...markerKeys.filter((marker) => !near.includes(marker)), ...moreKeys]
   const readFar = (marker: string): Promise<CommandResult> => {
@@ -65,10 +63,10 @@ function fetchOne(
     if (header instanceof Error) return deliver(fetch, header)
     const values = nearResult.error ?? valuesIn(server, nearResult.reply, nearKeys.length)
     if (values instanceof Error) return deliver(fetch, values)
-    const markers = new Map<string, Marker | null>(format.decodeMarkers(near, values))
+    const markers = decodeMarkers(server.deps.root, near, values)
     let failure: CacheError | undefined
     for (const [i, { reply, error }] of farResults.entries()) {
-      const found = error ?? markersInReply(server, format, [far[i]!], reply)
+      const found = error ?? markersInReply(server, [far[i]!], reply)
       if (found instanceof Error) failure = found
       else for (const [marker, value] of found) markers.set(marker, value)
     }

@@ -82,9 +82,12 @@ function caseOf(replicas: ReplicaSet, load: BegunLoad, later: RedisLookup): Case
  * An ordinary load's value is dated by the record or invalidation that it read. It's from a later load if that can't
  * have escaped this load's read.
  */
-function isFromLaterLoad({ format }: ReplicaSet, { space, name, found }: BegunLoad, later: RedisLookup): boolean {
+function isFromLaterLoad({ slotStrategy }: ReplicaSet, { space, name, found }: BegunLoad, later: RedisLookup): boolean {
   if (kindOf(later.version) === 'load') return !found.mayLackWrite
-  const markers = [...format.keysToRead(space, space.keyOf(name)), ...format.tagKeysToRead(space, tagsReadBy(found))]
+  const markers = [
+    ...slotStrategy.keysToRead(space, space.keyOf(name)),
+    ...slotStrategy.tagMarkersOf(space, tagsReadBy(found)),
+  ]
   const isOrigin = (key: string): boolean =>
     later.responses.some((response) => response.marker(key)?.invalidated === instantOf(later.version))
   return markers.some(isOrigin)

@@ -1,7 +1,9 @@
 /** Finds and decodes the keys that may have invalidated a record: markers, format 1 timestamps, and format 0 registers. */
+
 import type { StoredRecord } from '../../format/envelope.js'
 import { KeySpace } from '../../format/keys.js'
 import type { Markers } from '../../format/marker.js'
+import { decodeMarkers } from '../../format/marker.js'
 import { FORMAT_1 } from '../../format/old-data.js'
 import { compareVersions, NO_VERSION, newest, type Version } from '../../format/version.js'
 import type { ReplicaSet } from '../../replicas/replica-set.js'
@@ -34,7 +36,7 @@ export class OldFormats {
     const timestamps = [...clearedKeysOf(space), ...record.tags.map((tag) => bucketKeyOf(space, tag))]
     if (old === undefined) {
       const binding = timestamps.filter((each) => !this.#provisional.has(each))
-      return [...this.replicas.format.stampingKeys(space, key, record), ...binding]
+      return [...this.replicas.stampingKeys(space, key, record), ...binding]
     }
     if (old.format === 1) return timestamps
     const registers = this.format0.rulingKeys(space, space.nameOf(key)!, record.version)
@@ -42,7 +44,7 @@ export class OldFormats {
   }
 
   decodeMarkers(keys: readonly string[], values: readonly (Uint8Array | null)[]): Markers {
-    const markers = this.replicas.format.decodeMarkers(keys, values)
+    const markers = decodeMarkers(this.replicas.deps.root, keys, values)
     for (const [i, key] of keys.entries()) {
       const register = this.format0.decode(key, values[i]!)
       if (register !== undefined) markers.set(key, register)

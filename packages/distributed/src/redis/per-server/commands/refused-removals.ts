@@ -8,9 +8,9 @@ import { hasVersion, VERSION_AT } from '../../format/envelope.js'
 import { Opcode } from '../../format/script-arguments.js'
 import { compareVersions, instantOf, type Version } from '../../format/version.js'
 import { concernsCommand, isTransient, isWriteRefusal } from '../../transport/errors.js'
-import type { Write } from '../format.js'
 import type { MissedWrite } from '../health/retry-queue.js'
 import type { RemoteServer } from '../remote-server.js'
+import type { Write } from '../write.js'
 import type { Fetched } from './fetch.js'
 
 export type Server = RemoteServer & {

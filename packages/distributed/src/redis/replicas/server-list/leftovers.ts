@@ -9,9 +9,9 @@ import type { ServerList } from '../../format/server-list.js'
 import { copyVersion, timeOf } from '../../format/version.js'
 import { sendInBackground } from '../../per-server/commands/send-in-background.js'
 import type { OperationContext } from '../../per-server/operation-context.js'
+import { buildHardDelete } from '../../per-server/record-writes.js'
 import type { Replica } from '../../per-server/replica.js'
 import { Placement } from '../placement.js'
-import { buildHardDelete } from '../removal.js'
 import { scanServer } from '../repair/scan.js'
 import { belongsToAnotherCache, readHeaderDirectly } from '../repair/scanned-keys.js'
 import type { ReplicaSet } from '../replica-set.js'
@@ -57,7 +57,7 @@ export async function removeLeftovers(
     if (belongsToAnotherCache(spaceAt(deps.root, entry.path), key, header)) return
     const version = copyVersion(header, VERSION_AT)
     if (isPlaced && timeOf(version) > staleUntil) return
-    const error = await server.store(() => buildHardDelete(replicas, key, version))
+    const error = await server.store(() => buildHardDelete(key, version))
     if (error !== undefined) throw error
   }
   for await (const keys of scanServer(replicas, server, new KeySpace(deps.root).patternBelow, call)) {

@@ -11,11 +11,11 @@ import { type CacheError, CacheQuorumError } from '@mtaio/exceptions'
 import { markRefused } from '../../../store/outcome.js'
 import { Opcode } from '../../format/script-arguments.js'
 import { NO_VERSION } from '../../format/version.js'
-import type { Write } from '../../per-server/format.js'
 import type { OperationContext } from '../../per-server/operation-context.js'
 import { majorityOf } from '../../per-server/quorums.js'
+import { buildHardDelete, buildTombstoneWrite } from '../../per-server/record-writes.js'
 import { preferUp, type Replica } from '../../per-server/replica.js'
-import { buildHardDelete, buildTombstoneWrite } from '../removal.js'
+import type { Write } from '../../per-server/write.js'
 import type { ReplicaSet } from '../replica-set.js'
 import { pauseBeforeRetry, tryServersInOrder } from '../retry.js'
 import { applyAtomically, type Conflicts } from './conditional-write.js'
@@ -82,10 +82,10 @@ export async function runExclusively<R>(
     const writes = [
       ...checks,
       ...rivals.map((rival) => ({
-        ...buildTombstoneWrite(replicas, rival, version, NO_VERSION),
+        ...buildTombstoneWrite(rival, version, NO_VERSION),
         action: Opcode.check,
       })),
-      { ...buildTombstoneWrite(replicas, lock, version, NO_VERSION), ttl: Math.ceil(left) + LOCK_MARGIN },
+      { ...buildTombstoneWrite(lock, version, NO_VERSION), ttl: Math.ceil(left) + LOCK_MARGIN },
     ]
     const asked: Replica[] = []
     const locked: Replica[] = []
@@ -119,7 +119,7 @@ export async function runExclusively<R>(
     } finally {
       // Release the lock even on replicas whose response was lost or is still in flight. This never removes another
       // client's lock.
-      for (const replica of asked) void replica.storeOrQueue(() => buildHardDelete(replicas, lock, version, NO_VERSION))
+      for (const replica of asked) void replica.storeOrQueue(() => buildHardDelete(lock, version, NO_VERSION))
     }
     if (conflicts === undefined) {
       const pause = pauseBeforeRetry(replicas, errors, call, retries, true)

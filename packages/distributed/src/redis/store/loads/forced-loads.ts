@@ -23,12 +23,12 @@ import {
   successorOf,
   type Version,
 } from '../../format/version.js'
-import type { Write } from '../../per-server/format.js'
 import type { OperationContext } from '../../per-server/operation-context.js'
 import { isStrictMajority } from '../../per-server/quorums.js'
+import { buildTombstoneWrite } from '../../per-server/record-writes.js'
 import type { RedisLookup } from '../../per-server/redis-lookup.js'
+import type { Write } from '../../per-server/write.js'
 import { askingAll, readRecord } from '../../replicas/reads/quorum-read.js'
-import { buildTombstoneWrite } from '../../replicas/removal.js'
 import type { ReplicaSet } from '../../replicas/replica-set.js'
 import { replicate } from '../../replicas/writes/quorum-write.js'
 import type { RedisContext } from '../context.js'
@@ -113,7 +113,7 @@ async function takeTicket(
   // The ticket only has to outlast the difference between two clients' clocks. `KEEPS_OLDER` lets a server that's out
   // of memory reject it if there's no entry to refresh, so that it doesn't gain a key with every load.
   const limits = { ttl: MIN_TTL, flags: found.entry === undefined ? Flag.KEEPS_OLDER : 0 }
-  const make = (version: Version): Write => ({ ...buildTombstoneWrite(replicas, key, version), ...limits })
+  const make = (version: Version): Write => ({ ...buildTombstoneWrite(key, version), ...limits })
   const request = { kind, space, name, version: replicas.time.nextVersion(), make }
   try {
     const result = await replicate(replicas, request, call)

@@ -21,9 +21,9 @@ import {
 } from '../../format/version.js'
 import { MAX_DISAGREEMENT, MAX_LEAD } from '../../per-server/clock/cluster-clock.js'
 import { versionOfFailure } from '../../per-server/clock/version-of-failure.js'
-import type { Failure, Write, WriteOutcome } from '../../per-server/format.js'
+import { buildTombstoneWrite } from '../../per-server/record-writes.js'
 import type { Replica } from '../../per-server/replica.js'
-import { buildTombstoneWrite } from '../../replicas/removal.js'
+import type { Failure, Write, WriteOutcome } from '../../per-server/write.js'
 import type { ReplicaSet } from '../../replicas/replica-set.js'
 
 /**
@@ -91,7 +91,7 @@ export class RetryCutoff {
 
   /** Writes a tombstone for the key to one replica. Resolves to an error on failure. */
   async deleteOn(replica: Replica, key: string): Promise<CacheError | undefined> {
-    const outcome = await this.sendTo(replica, (version) => buildTombstoneWrite(this.replicas, key, version))
+    const outcome = await this.sendTo(replica, (version) => buildTombstoneWrite(key, version))
     return 'error' in outcome ? outcome.error : undefined
   }
 

@@ -19,10 +19,10 @@ import { type KeySpace, parseKey, spaceAt } from '../../format/keys.js'
 import { newest, type Version } from '../../format/version.js'
 import type { MissedWrite } from '../../per-server/health/retry-queue.js'
 import type { OperationContext } from '../../per-server/operation-context.js'
+import { buildHardDelete, buildTombstoneWrite } from '../../per-server/record-writes.js'
 import type { Replica } from '../../per-server/replica.js'
 import type { ClearProgress } from '../../per-server/slot-strategy.js'
 import { requestResync } from '../../replicas/missed-write-notes/resync.js'
-import { buildHardDelete, buildTombstoneWrite } from '../../replicas/removal.js'
 import { scanServer } from '../../replicas/repair/scan.js'
 import { belongsToAnotherCache, readHeaderDirectly } from '../../replicas/repair/scanned-keys.js'
 import type { ReplicaSet } from '../../replicas/replica-set.js'
@@ -294,7 +294,7 @@ export class RetryQueueOverflow implements MissedWrite {
     if (header === null || belongsToAnotherCache(this.#spaceAt(entry.path), key, header)) return
     if (hasVersion(header) && isTombstone(header)) return
     const make = loss.needsTombstones ? buildTombstoneWrite : buildHardDelete
-    const outcome = await loss.change.sendTo(replica, (version) => make(replicas, key, newest(version, loss.version)!))
+    const outcome = await loss.change.sendTo(replica, (version) => make(key, newest(version, loss.version)!))
     if ('error' in outcome) throw outcome.error
   }
 

@@ -2,14 +2,14 @@
 
 import { CacheTransactionError } from '@mtaio/exceptions'
 import type { StoredEntry } from '../../../store/cache-store.js'
-import { DELETION, NUMBER_CODEC, VERSION_AT } from '../../format/envelope.js'
+import { DELETION, encodeRecord, NUMBER_CODEC, VERSION_AT } from '../../format/envelope.js'
 import type { KeySpace } from '../../format/keys.js'
 import { INVALIDATION_TTL } from '../../format/marker.js'
 import { Flag, NO_MARKERS, Opcode } from '../../format/script-arguments.js'
 import { copyVersion, type Version } from '../../format/version.js'
-import type { Write } from '../../per-server/format.js'
 import type { OperationContext } from '../../per-server/operation-context.js'
 import { majorityOf } from '../../per-server/quorums.js'
+import type { Write } from '../../per-server/write.js'
 import type { ReplicaSet } from '../../replicas/replica-set.js'
 import { replicate, type WriteResult } from '../../replicas/writes/quorum-write.js'
 
@@ -36,14 +36,13 @@ export function buildRecordWrite(
   { expected, fence, flags }: Pick<Write, 'expected' | 'fence' | 'flags'>,
   watched?: readonly string[],
 ): Write {
-  const format = replicas.format
   const isDeletion = entry === DELETION
   return {
     action: Opcode.store,
     key,
-    envelope: format.encode(entry, version, space.placeOf(key)),
+    envelope: encodeRecord(entry, version, space.placeOf(key)),
     ttl: isDeletion ? INVALIDATION_TTL : replicas.ttlOf(entry),
-    markers: isDeletion ? NO_MARKERS : format.markersForWrite(space, key, entry.tags, watched),
+    markers: isDeletion ? NO_MARKERS : replicas.slotStrategy.markersOf(space, key, entry.tags, watched),
     expected,
     fence,
     flags,

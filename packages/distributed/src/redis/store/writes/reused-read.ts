@@ -13,8 +13,8 @@ import type { KeySpace } from '../../format/keys.js'
 import { Flag } from '../../format/script-arguments.js'
 import { predecessorOf, successorOf, timeOf } from '../../format/version.js'
 import { ServerSideFence } from '../../per-server/fence.js'
-import type { Applied } from '../../per-server/format.js'
 import type { RedisLookup } from '../../per-server/redis-lookup.js'
+import type { Applied } from '../../per-server/write.js'
 import type { ReplicaSet } from '../../replicas/replica-set.js'
 import { buildRecordWrite } from './new-record.js'
 
@@ -25,13 +25,13 @@ export function replacerOf(
   found: RedisLookup,
 ): Replacer | undefined {
   const server = replicas.all[0]!
-  const format = replicas.format
   const key = space.keyOf(name)
   // A replica that missed a write would accept the condition. The script doesn't check the old entry's tags.
   if (replicas.all.length > 1 || found.entry?.tags.length !== 0) return undefined
   // After a `clear`, versions can be a second ahead. If the key were lost, its deletion could get an older version.
   if (timeOf(found.version) > found.at) return undefined
-  if (!server.isUp || server.refusalOf(key, format.keysToRead(space, key)) !== undefined) return undefined
+  if (!server.isUp || server.refusalOf(key, replicas.slotStrategy.keysToRead(space, key)) !== undefined)
+    return undefined
   return async (entry, { deadline }) => {
     const pastRenewals = successorOf(found.version, 0, 'fill')
     const version = successorOf(found.version, replicas.deps.random(), 'change')
@@ -42,7 +42,7 @@ export function replacerOf(
     server.flushWrites()
     // Send it with this tick's batches, so that a render before the flush doesn't count as the server's silence.
     const applied = await new Promise<Applied>((resolve) =>
-      server.deps.transport.beforeFlush(() => resolve(format.apply(server, writes, { deadline, isSplittable: true }))),
+      server.deps.transport.beforeFlush(() => resolve(server.applyNow(writes, { deadline, isSplittable: true }))),
     )
     // After any failure, the caller's ordinary read and write handle it: an outage, a full server, or a moving slot.
     if (applied.error === undefined) return applied.outcomes[0]!.kind === 'done'

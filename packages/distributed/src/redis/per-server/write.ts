@@ -1,12 +1,6 @@
-/**
- * The interface between replication and a record format: which keys to read with a record, and how to send a write.
- * `format-2.ts` implements it.
- */
+/** A write to one server, and the ways in which it can end. */
 
 import type { CacheError } from '@mtaio/exceptions'
-import type { StoredEntry } from '../../store/cache-store.js'
-import type { RecordPlace, StoredRecord } from '../format/envelope.js'
-import type { KeySpace } from '../format/keys.js'
 import type { Markers } from '../format/marker.js'
 import type { MarkerGroup, OperationFence, ScriptOperation } from '../format/script-arguments.js'
 import type { Instant, Version } from '../format/version.js'
@@ -89,69 +83,4 @@ export interface ApplyOptions extends SendOptions {
   /** All writes take effect, or none. */
   readonly isAtomic?: boolean | undefined
   readonly onSlow?: (() => void) | undefined
-}
-
-export interface IncrementRequest {
-  readonly space: KeySpace
-  readonly name: string
-  readonly key: string
-  readonly by: number
-  /** When a new counter expires, ms since the epoch. */
-  readonly expiresAt: number
-  /** If true, only an existing live counter is incremented, and its expiration is reset to `expiresAt`. */
-  readonly touches?: boolean | undefined
-  /** Whether a live counter keeps its timestamp (`incrementedVersionOf`). */
-  readonly keepsTime?: boolean | undefined
-}
-
-export type Incremented =
-  | { readonly kind: 'sum'; readonly record: StoredRecord }
-  /**
-   * Nothing was incremented. `'missing'` means that this server lacks the counter, though other replicas may have it.
-   * `'again'` asks for a retry.
-   */
-  | { readonly kind: 'missing' | 'again' }
-  /**
-   * Nothing was changed, because the value isn't a plain number or the server can't increment it right now. The caller
-   * must read the value and write the sum.
-   */
-  | { readonly kind: 'read-and-replace' }
-  | ({ readonly kind: 'failed' } & Failure)
-
-export interface RecordFormat {
-  /** Whether `touch` can change the lifetime of this record in place. If not, the whole record is written again. */
-  canPatch(record: StoredRecord): boolean
-  /** Returns the keys that track `clear` calls for the entry's namespaces, which a value loaded now will depend on. */
-  markersForLoad(space: KeySpace, key: string): readonly string[]
-  /**
-   * Returns the markers and other internal keys to fetch along with any entry in the namespace. Reuses the same array
-   * where possible.
-   */
-  keysToRead(space: KeySpace, key: string): readonly string[]
-  tagKeysToRead(space: KeySpace, tags: readonly string[]): readonly string[]
-  /** @param values - the values of `keys`, in order; any extra values at the end are ignored */
-  decodeMarkers(keys: readonly string[], values: readonly (Uint8Array | null)[]): Markers
-  /** @throws CacheSerializationError if the bytes aren't a valid record for this key */
-  decode(bytes: Uint8Array, key: string, server: string): StoredRecord
-  /**
-   * Returns the markers of the record's namespaces and tags, in the order in which the record stores their stamps. The
-   * record is valid only while all of those stamps match.
-   */
-  stampingKeys(space: KeySpace, key: string, record: StoredRecord): readonly string[]
-  encode(entry: StoredEntry, version: Version, place: RecordPlace): Uint8Array
-  /**
-   * Returns the namespace and tag markers that a write must check for invalidations.
-   *
-   * @param watched - for a loaded value, tags to check without storing them with the entry, such as those of the
-   *   previous value
-   */
-  markersForWrite(space: KeySpace, key: string, tags: readonly string[], watched?: readonly string[]): MarkerGroup
-  /** Sends a batch of writes, which must be able to share one command. Never rejects. */
-  apply(server: RemoteServer, writes: readonly Write[], options: ApplyOptions): Promise<Applied>
-  /**
-   * Increments a counter on one server. Never rejects.
-   *
-   * @param mayStart - whether to create a missing counter, which is safe only if no other replica has it
-   */
-  increment(server: RemoteServer, request: IncrementRequest, deadline: number, mayStart: boolean): Promise<Incremented>
 }
