@@ -1,9 +1,9 @@
 /** Runs the cache contract with two `DistributedCache` clients. */
+
 import { type ContractCase, cacheContract } from '@mtaio/core/testing'
 import { it } from 'vitest'
-import { storeOf } from '#kit/clients/cache-files.js'
+import { replicasOf } from '#kit/clients/replicas.js'
 import { DistributedCache, type DistributedCacheOptions } from '../src/index.js'
-import type { RedisStore } from '../src/redis/store/redis-store.js'
 
 /** This case takes over a second on a server, so only the deep tests run it there. */
 export const LONG_CASE =
@@ -71,7 +71,7 @@ export function contractCases(
 async function startInSync(options: DistributedCacheOptions, attemptsLeft = 5): Promise<DistributedCache> {
   const cache = new DistributedCache(options)
   await cache.start()
-  const skew = (storeOf(cache) as RedisStore).replicas.time.now() - Date.now()
+  const skew = replicasOf(cache).time.now() - Date.now()
   if (Math.abs(skew) <= MAX_SKEW || attemptsLeft === 1) return cache
   await cache.close()
   return startInSync(options, attemptsLeft - 1)

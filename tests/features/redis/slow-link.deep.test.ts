@@ -1,4 +1,5 @@
 /** Calls work on a link with latency and limited bandwidth, and still end at their own timeouts. */
+
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -6,8 +7,9 @@ import { CacheTimeoutError } from '@mtaio/exceptions'
 import { Redis } from 'ioredis'
 import { createClient } from 'redis'
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
-import { numbered, storeOf } from '#kit/clients/cache-files.js'
+import { numbered } from '#kit/clients/cache-files.js'
 import { openCache, openCacheWithFixedIds } from '#kit/clients/open-cache.js'
+import { replicasOf } from '#kit/clients/replicas.js'
 import { useCommand } from '#kit/clients/run-command.js'
 import { infoOf } from '#kit/clients/server-keys.js'
 import type { FaultProxy } from '#kit/faults/fault-proxy.js'
@@ -22,7 +24,6 @@ import {
 import { command, startOneShardCluster } from '#kit/servers/redis-topologies.js'
 import { shortForm } from '../../../packages/core/test-support/short-form.js'
 import { DistributedCache, type DistributedCacheOptions, migrate } from '../../../packages/distributed/src/index.js'
-import type { RedisStore } from '../../../packages/distributed/src/redis/store/redis-store.js'
 import { contractCases } from '../../../packages/distributed/test-support/contract.js'
 
 const HOST = '127.0.0.1'
@@ -72,7 +73,7 @@ describe.runIf(requireRedis()).each(Object.entries(CONNECTIONS))('a new client t
   it('becomes ready after one call that timed out, without further calls', async () => {
     const cache = await open(100, { roundTrip: 60 })
     expect(await cache.getOrSet('key', () => 'loaded')).toBe('loaded')
-    await vi.waitFor(() => expect((storeOf(cache) as RedisStore).replicas.readiness.isReady).toBe(true), SOON)
+    await vi.waitFor(() => expect(replicasOf(cache).readiness.isReady).toBe(true), SOON)
   })
 
   it('starts although connecting takes longer than operationTimeout', async () => {

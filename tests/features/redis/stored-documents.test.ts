@@ -2,10 +2,11 @@
  * Clients of different releases share notes and anti-entropy repair progress, so the fields of their JSON must never be
  * renamed. The fixtures are text, which keeps refactoring tools from renaming them along with the code.
  */
+
 import { describe, expect, it, vi } from 'vitest'
-import { storeOf } from '#kit/clients/cache-files.js'
 import { logCommands } from '#kit/clients/command-log.js'
 import { openCacheWithFixedIds } from '#kit/clients/open-cache.js'
+import { replicasOf } from '#kit/clients/replicas.js'
 import { command } from '#kit/servers/redis-topologies.js'
 import { startNodes } from '#kit/servers/started-nodes.js'
 import {
@@ -19,7 +20,6 @@ import {
 } from '../../../packages/distributed/src/redis/format/note.js'
 import { changeDocument, contentOf } from '../../../packages/distributed/src/redis/per-server/documents/documents.js'
 import { storeNote } from '../../../packages/distributed/src/redis/per-server/documents/store-note.js'
-import type { RedisStore } from '../../../packages/distributed/src/redis/store/redis-store.js'
 
 const ACTIVE = '{"writer":7,"at":5000,"servers":["server1"],"since":4000,"until":7000}'
 const ABANDONED = '{"writer":7,"at":5000,"servers":["server1"],"since":4000,"until":4500,"isAbandoned":true}'
@@ -41,7 +41,7 @@ async function startClient() {
   const log = await logCommands(nodes[0]!)
   const cache = openCacheWithFixedIds([log, nodes[1]!], { operationTimeout: 20, writeQuorum: 2 })
   cache.on('error', () => undefined)
-  const { replicas } = storeOf(cache) as RedisStore
+  const replicas = replicasOf(cache)
   const server = replicas.all[0]!
   await Promise.all(replicas.all.map((each) => each.restartCheck.run()))
   await cache.set('key', 'value')
@@ -92,7 +92,7 @@ describe('the stored JSON of missed-write notes', () => {
     await nodes[1]!.stop()
     const writer = openCacheWithFixedIds(nodes, { operationTimeout: 20, writeQuorum: 1 })
     writer.on('error', () => undefined)
-    const id = (storeOf(writer) as RedisStore).replicas.time.writer
+    const id = replicasOf(writer).time.writer
     const storedFields = async () => ((await read(`mtaio#//{notes}${id % 16}`)) as object[]).map(fieldsOf)
     await writer.delete('key')
     await vi.waitFor(

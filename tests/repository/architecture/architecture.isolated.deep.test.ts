@@ -36,6 +36,7 @@ describe('the packages', () => {
     expect(rules.layers(graph)).toEqual([]))
   it('keep sockets out of the shared cache layer', () => expect(rules.seam(graph)).toEqual([]))
   it('inspect the Redis topology in only one place', () => expect(rules.topology(graph)).toEqual([]))
+  it('keep replicas out of the Redis store', () => expect(rules.serversSeam(graph)).toEqual([]))
   it('leave the old record formats to migrate', () => expect(rules.oldFormats(graph)).toEqual([]))
   it('keep pure modules free of clocks, randomness and timers', () => expect(rules.purity(graph)).toEqual([]))
   it('use no runtime-specific APIs in core, policies, and exceptions', () =>
@@ -230,6 +231,22 @@ describe('the architecture rules', () => {
       rules.topology,
       { 'packages/distributed/src/shared-cache/a.ts': 'store.set.layout.isSlotted' },
       /only the slot strategy asks layout\.isSlotted/,
+    ],
+    ...['replicas/replica-set', 'replicas/reads/quorum-read', 'per-server/replica'].map(
+      (file): (typeof cases)[number] => [
+        `a store that imports ${file}`,
+        rules.serversSeam,
+        {
+          'packages/distributed/src/redis/store/a.ts': `import type { X } from 'packages/distributed/src/redis/${file}.ts'`,
+        },
+        /only through Servers/,
+      ],
+    ),
+    [
+      'a store that checks the number of replicas',
+      rules.serversSeam,
+      { 'packages/distributed/src/redis/store/a.ts': 'call.quorums.replicationFactor > 1' },
+      /must not count replicas/,
     ],
     [
       'a store that imports an old format',

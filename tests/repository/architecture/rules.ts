@@ -42,6 +42,7 @@ const DISTRIBUTED_LAYERS = [
   'redis/migrate',
   'redis/slot-strategies',
   'redis/replicas',
+  'redis/servers',
   'redis/per-server',
   'redis/transport',
   'redis/format',
@@ -76,6 +77,8 @@ const PURE = ['store/', 'redis/format/', 'redis/replicas/placement.ts']
 /** The layers that work over any store. */
 const STORE_INDEPENDENT = ['shared-cache', 'codec', 'store']
 const SOCKETS = /^(node:)?(net|tls|dgram|dns|http|https|http2)(\/|$)|^(ioredis|iovalkey|redis)$/
+/** The layers that the Redis store must not import, although they're below it. */
+const BELOW_SERVERS = ['redis/replicas', 'redis/slot-strategies', 'redis/transport']
 /** The transport, and the tools that show servers to operators. */
 const KNOW_TOPOLOGIES = ['redis/transport', 'cli']
 /**
@@ -213,6 +216,22 @@ export const topology: Rule = (graph) => {
     return [...members].filter(isForbidden).map((name) => `${path}: only the slot strategy asks ${name}`)
   })
   return [...imports, ...questions]
+}
+
+/** The Redis store reaches its servers only through `Servers`, so it can't depend on how many there are. */
+export const serversSeam: Rule = (graph) => {
+  const isStore = (path: string): boolean => path.startsWith(`${DISTRIBUTED}redis/store/`)
+  const isBelow = (path: string): boolean =>
+    BELOW_SERVERS.includes(roomOf(path)) || path === `${DISTRIBUTED}redis/per-server/replica.ts`
+  const imports = each(graph, ({ path }, imported) =>
+    isStore(path) && isBelow(imported) ? 'the store reaches its servers only through Servers' : undefined,
+  )
+  const counts = [...graph.values()].flatMap(({ path, members }) =>
+    [...members]
+      .filter((name) => isStore(path) && /\.(quorums|replicationFactor)$/.test(name))
+      .map((name) => `${path}: the store must not count replicas with ${name}`),
+  )
+  return [...imports, ...counts]
 }
 
 /** Only `migrate` reads the old record formats, so the cache must not load it. */

@@ -2,14 +2,13 @@
 
 import { ManualClock } from '@mtaio/core/testing'
 import { describe, expect, it, vi } from 'vitest'
-import { storeOf } from '#kit/clients/cache-files.js'
 import { openCache } from '#kit/clients/open-cache.js'
+import { replicasOf } from '#kit/clients/replicas.js'
 import { infoOf, keysOn } from '#kit/clients/server-keys.js'
 import { FaultProxy } from '#kit/faults/fault-proxy.js'
 import { closeAfterTest, requireRedis, startRedisServer } from '#kit/servers/redis-server.js'
 import { command, startOneShardCluster } from '#kit/servers/redis-topologies.js'
 import { MAX_MISSED_WRITES } from '../../../../packages/distributed/src/redis/per-server/health/retry-queue.js'
-import type { RedisStore } from '../../../../packages/distributed/src/redis/store/redis-store.js'
 
 const PATIENT = { operationTimeout: 20 }
 const eventually = <R>(call: () => Promise<R>) => vi.waitFor(call, { timeout: 60_000, interval: 20 })
@@ -91,7 +90,7 @@ describe.runIf(requireRedis())('a delete or invalidation in the retry queue', ()
 
   /** Pushes the key deletes out of the retry queue. Real calls would take many seconds to fill it. */
   function overflow(cache: ReturnType<typeof openCache>) {
-    const [{ retryQueue }] = (storeOf(cache) as RedisStore).replicas.all
+    const [{ retryQueue }] = replicasOf(cache).all
     for (let i = 0; i < MAX_MISSED_WRITES; i++) retryQueue.add({ id: `mtaio:{lost}${i}`, send: async () => undefined })
   }
 

@@ -4,11 +4,10 @@ import { tagsOfChangedParts } from '@mtaio/core/engine'
 import { withCache } from '@mtaio/decorators'
 import { CacheConnectionError } from '@mtaio/exceptions'
 import { expect, it, vi } from 'vitest'
-import { storeOf } from '#kit/clients/cache-files.js'
 import { openCache } from '#kit/clients/open-cache.js'
+import { replicasOf } from '#kit/clients/replicas.js'
 import { startNodes } from '#kit/servers/started-nodes.js'
 import type { WriteHandler } from '../../../../packages/distributed/src/redis/per-server/replica.js'
-import type { RedisStore } from '../../../../packages/distributed/src/redis/store/redis-store.js'
 
 const RESET = new CacheConnectionError('The connection was reset', { code: 'ECONNRESET' })
 
@@ -17,7 +16,7 @@ it("a parent entry on another server is invalidated even if the child's server r
   const options = { inheritTags: true, replicationFactor: 1, operationTimeout: 60 }
   const [writer, reader] = [openCache(nodes, options), openCache(nodes, options)]
   await Promise.all([writer.start(), reader.start()])
-  const { replicas } = storeOf(writer) as RedisStore
+  const replicas = replicasOf(writer)
   const [away, reachable] = replicas.all
   const idOn = (server: typeof away, keyOf: (id: number) => string) => {
     let id = 0
@@ -32,7 +31,7 @@ it("a parent entry on another server is invalidated even if the child's server r
   const visit = () => reader.getOrSet(`page:${pageId}`, () => user(userId))
   // Each client has its own estimate of the servers' time.
   const passReadersTime = async () => {
-    const now = (storeOf(reader) as RedisStore).replicas.time.now()
+    const now = replicasOf(reader).time.now()
     await expect.poll(() => replicas.time.now(), { timeout: 20_000 }).toBeGreaterThan(now + 1)
   }
   await visit()

@@ -6,6 +6,7 @@
 import { ManualClock } from '@mtaio/core/testing'
 import { describe, expect, it, vi } from 'vitest'
 import { logCommands } from '#kit/clients/command-log.js'
+import { replicasOf } from '#kit/clients/replicas.js'
 import { FaultProxy } from '#kit/faults/fault-proxy.js'
 import {
   closeAfterTest,
@@ -23,8 +24,6 @@ import { DistributedCache, type DistributedCacheOptions } from '../../../../pack
 import { noteKeysOf, restartNoteFor } from '../../../../packages/distributed/src/redis/format/note.js'
 import { storeNote } from '../../../../packages/distributed/src/redis/per-server/documents/store-note.js'
 import { Placement } from '../../../../packages/distributed/src/redis/replicas/placement.js'
-import type { RedisStore } from '../../../../packages/distributed/src/redis/store/redis-store.js'
-import { stateOf } from '../../../../packages/distributed/src/shared-cache/interop/internals.js'
 
 type Cache = DistributedCache<unknown>
 type Options = Omit<DistributedCacheOptions, 'nodes'>
@@ -147,7 +146,7 @@ describe.runIf(requireRedis())('a rolling restart', () => {
     const cache = open([a!, log])
     await fill(cache)
     await command(b!, 'EVAL', "for i = 1, 10000 do redis.call('SET', i, '') end", '0')
-    const { replicas } = stateOf(cache, 'the test').entries.client.store as RedisStore
+    const replicas = replicasOf(cache)
     const now = replicas.time.now()
     log.commands.length = 0
     for (const at of [now, now + 1]) {

@@ -2,17 +2,18 @@
  * When the retry queue overflows, the dropped deletes still take effect. Only the dropped keys, or the namespaces of
  * dropped tags, are removed.
  */
+
 import { DistributedCache, type DistributedCacheOptions } from '@mtaio/distributed'
 import { describe, expect, it, vi } from 'vitest'
-import { numbered, storeOf } from '#kit/clients/cache-files.js'
+import { numbered } from '#kit/clients/cache-files.js'
 import { asVisitor } from '#kit/clients/open-cache.js'
+import { replicasOf } from '#kit/clients/replicas.js'
 import { FaultProxy } from '#kit/faults/fault-proxy.js'
 import { stall } from '#kit/faults/server-trouble.js'
 import { closeAfterTest, requireRedis, startRedisServer } from '#kit/servers/redis-server.js'
 import { command, startRedisCluster, startSentinels, type Topology } from '#kit/servers/redis-topologies.js'
 import { connectionOf } from '../../../../packages/distributed/src/cli/connection.js'
 import { checkRedis } from '../../../../packages/distributed/src/cli/doctor/redis.js'
-import type { RedisStore } from '../../../../packages/distributed/src/redis/store/redis-store.js'
 import { MAX_LOST_NAMESPACES, MAX_MISSED_WRITES } from '../../../../packages/distributed/src/store/overflow.js'
 
 // Small limits keep the floods short. `lost-server.deep.test.ts` and the simulator overflow a queue of the real size.
@@ -94,7 +95,7 @@ async function open({ nodes, direct, fail }: Deployment, options: Partial<Distri
     '1h',
   )
   await writer.setMany(STORED.map((key) => [key, 'old', { tags: [key], ttl: '1h' }] as const))
-  const { all } = (storeOf(writer) as RedisStore).replicas
+  const { all } = replicasOf(writer)
   const outage = async (change: (impatient: Namespace) => Promise<unknown>, meanwhile?: () => Promise<unknown>) => {
     codes.clear()
     const restore = fail()
@@ -240,7 +241,7 @@ describe.runIf(requireRedis())('a retry queue overflow', { timeout: 240_000 }, (
       (cache) => Promise.allSettled(tenants.map((name) => cache.namespace(name).clear())),
       async () => proxies[1]!.begin(longer),
     )
-    const { all } = (storeOf(writer) as RedisStore).replicas
+    const { all } = replicasOf(writer)
     const queued = () => nodes.map((node) => all.find(({ id }) => id === node)!.retryQueue.size > 0)
     await eventually(() => expect(queued()).toEqual([false, true]))
     expect(await doctor(nodes)).not.toContain('has lost entries')
@@ -288,7 +289,7 @@ describe.runIf(requireRedis())('a retry queue overflow', { timeout: 240_000 }, (
     const { writer, survivors } = await open(deployment)
     const restore = deployment.fail()
     await expect(writer.with({ timeout: '200ms' }).deleteByTag(tags)).rejects.toThrow()
-    const [server] = (storeOf(writer) as RedisStore).replicas.all
+    const [server] = replicasOf(writer).all
     await eventually(() => expect(server!.isUp).toBe(false))
     restore()
     await eventually(() => writer.namespace('other').set('key', 1))

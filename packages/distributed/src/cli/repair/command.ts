@@ -58,12 +58,11 @@ async function carryOut(
 ): Promise<{ list: ServerList; report: RepairReport }> {
   const checked = { ...checkDistributedOptions({ ...options, replicationFactor }), nodes }
   const time = new ClusterClock(systemClock, Date.now, randomInt(2 ** 32))
-  const { root, store } = assemble(checked, {
+  const { root, replicas } = assemble(checked, {
     ...connect(nodes, undefined, checked.namespace),
     time,
     random: Math.random,
   })
-  const { replicas } = store
   const { lists } = replicas
   root.state.reporter.events.on('error', (error) => {
     // That event only advises running this command.
@@ -72,7 +71,8 @@ async function carryOut(
   try {
     for (const id of removedIds) replicas.removeNode(id)
     const report = await replicas.timers.keptAlive(async () => {
-      await store.start(root.state.entries.client.optionalCall({}, 1))
+      const { client } = root.state.entries
+      await client.store.start?.(client.optionalCall({}, 1))
       if (lists.stored !== undefined && !isSameList(lists.stored.list, lists.wanted))
         warn(`switching to the nodes ${describeList(lists.wanted)}, which can take a few minutes`)
       return repairReplicas(replicas)

@@ -1,11 +1,48 @@
-/** Builds the writes that remove a record. */
+/** Builds the writes that store, check, or remove a record. */
 
 import type { StoredEntry } from '../../store/cache-store.js'
-import { DELETION, encodeRecord, GAP, PROMPT_GAP } from '../format/envelope.js'
+import { DELETION, encodeRecord, GAP, keptUntil, MIN_TTL, PROMPT_GAP } from '../format/envelope.js'
+import type { KeySpace } from '../format/keys.js'
 import { INVALIDATION_TTL } from '../format/marker.js'
 import { NO_MARKERS, Opcode } from '../format/script-arguments.js'
 import type { Version } from '../format/version.js'
+import type { ClusterClock } from './clock/cluster-clock.js'
+import type { KeyLayout } from './key-layout.js'
 import type { Write } from './write.js'
+
+/**
+ * Encodes an entry or `DELETION` as a record with the given version, and returns the write that stores it.
+ *
+ * @param watched - for a loaded value, extra tags that aren't stored with the entry. The write is rejected if one of
+ *   them was invalidated during the load.
+ */
+export function buildRecordWrite(
+  { slotStrategy, time }: { readonly slotStrategy: KeyLayout; readonly time: ClusterClock },
+  space: KeySpace,
+  key: string,
+  entry: StoredEntry,
+  version: Version,
+  { expected, fence, flags }: Pick<Write, 'expected' | 'fence' | 'flags'>,
+  watched?: readonly string[],
+): Write {
+  const isDeletion = entry === DELETION
+  return {
+    action: Opcode.store,
+    key,
+    envelope: encodeRecord(entry, version, space.placeOf(key)),
+    ttl: isDeletion ? INVALIDATION_TTL : ttlOf(entry, time.now()),
+    markers: isDeletion ? NO_MARKERS : slotStrategy.markersOf(space, key, entry.tags, watched),
+    expected,
+    fence,
+    flags,
+  }
+}
+
+/** Builds a check of a key's record, which changes nothing, but fails an atomic batch if the key isn't as expected. */
+export function buildCheck(space: KeySpace, key: string, version: Version, expected?: Version): Write {
+  const envelope = encodeRecord(DELETION, version, space.placeOf(key))
+  return { action: Opcode.check, key, envelope, ttl: INVALIDATION_TTL, markers: NO_MARKERS, expected }
+}
 
 /** Builds a tombstone write, which replaces any older record and blocks older writes that arrive late. */
 export function buildTombstoneWrite(key: string, version: Version, expected?: Version): Write {
@@ -39,4 +76,10 @@ function tombstone(
 ): Write {
   const envelope = encodeRecord(entry, version, { key, rootLength: 0, depth: 0 })
   return { action, key, envelope, ttl: INVALIDATION_TTL, markers: NO_MARKERS, expected }
+}
+
+/** Returns the Redis TTL for an entry's record, in ms. 0 means forever. */
+export function ttlOf(entry: StoredEntry, now: number): number {
+  const until = keptUntil(entry)
+  return until === Number.POSITIVE_INFINITY ? 0 : Math.ceil(Math.max(until - now, MIN_TTL))
 }

@@ -10,7 +10,7 @@ import { storeNote } from '../per-server/documents/store-note.js'
 import type { Replica } from '../per-server/replica.js'
 
 /** The part of a `ReplicaSet` that is used here. */
-interface Servers {
+interface Replicas {
   readonly wanted: readonly Replica[]
   readonly connected: readonly Replica[]
   readonly wantedFactor: number
@@ -29,7 +29,7 @@ export class FirstList {
   #storingWait: Promise<unknown> | undefined
   #requestingResync: Promise<void> | undefined
 
-  constructor(private readonly replicas: Servers) {}
+  constructor(private readonly replicas: Replicas) {}
 
   learn(server: Replica, pastUse: PastUse): void {
     this.#pastUses.set(server, pastUse)

@@ -1,15 +1,13 @@
 import { describe, expect, it, vi } from 'vitest'
-import { storeOf } from '#kit/clients/cache-files.js'
 import { logCommands } from '#kit/clients/command-log.js'
 import { asVisitor, openCacheWithFixedIds } from '#kit/clients/open-cache.js'
+import { replicasOf } from '#kit/clients/replicas.js'
 import { FaultProxy, type LinkFault } from '#kit/faults/fault-proxy.js'
 import { requireRedis, startRedisServer } from '#kit/servers/redis-server.js'
 import { command } from '#kit/servers/redis-topologies.js'
 import type { DistributedCache } from '../../cache/distributed-cache.js'
-import type { RedisStore } from '../../store/redis-store.js'
 import { stringsOf, textOf } from '../../transport/protocol/reply.js'
 import { requestResync } from '../missed-write-notes/resync.js'
-import type { ReplicaSet } from '../replica-set.js'
 
 type Server = { readonly port: number }
 type Cache = DistributedCache<unknown>
@@ -20,7 +18,6 @@ const VALUE = 'x'.repeat(400)
 
 const startRedis = (length: number): Promise<Server[]> => Promise.all(Array.from({ length }, () => startRedisServer()))
 const namesOf = (length: number): string[] => Array.from({ length }, (_, index) => `entry${index}`)
-const replicasOf = (cache: Cache): ReplicaSet => (storeOf(cache) as RedisStore).replicas
 
 function open(servers: readonly Server[]): Cache {
   const replicationFactor = servers.length

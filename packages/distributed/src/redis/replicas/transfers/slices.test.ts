@@ -1,16 +1,15 @@
 import { expect, it } from 'vitest'
-import { storeOf } from '#kit/clients/cache-files.js'
 import { openCache } from '#kit/clients/open-cache.js'
+import { replicasOf } from '#kit/clients/replicas.js'
 import { startNodes } from '#kit/servers/started-nodes.js'
 import { spaceAt } from '../../format/keys.js'
-import type { RedisStore } from '../../store/redis-store.js'
 import { splitByRecordSize } from './slices.js'
 
 it('splits keys into repair batches with at most 2 MiB of values each', async () => {
   const cache = openCache(await startNodes(1), { operationTimeout: 60 })
   const names = ['a', 'b', 'c', 'd', 'e']
   for (const name of names) await cache.set(name, new Uint8Array(800_000))
-  const { replicas } = storeOf(cache) as RedisStore
+  const replicas = replicasOf(cache)
   const space = spaceAt(replicas.deps.root, '')
 
   const slices = await splitByRecordSize(replicas, names, (name) => space.keyOf(name), replicas.call())

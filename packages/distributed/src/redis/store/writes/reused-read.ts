@@ -9,43 +9,27 @@
  */
 
 import type { Replacer } from '../../../store/cache-store.js'
-import type { KeySpace } from '../../format/keys.js'
 import { Flag } from '../../format/script-arguments.js'
 import { predecessorOf, successorOf, timeOf } from '../../format/version.js'
 import { ServerSideFence } from '../../per-server/fence.js'
-import type { RedisLookup } from '../../per-server/redis-lookup.js'
-import type { Applied } from '../../per-server/write.js'
-import type { ReplicaSet } from '../../replicas/replica-set.js'
-import { buildRecordWrite } from './new-record.js'
+import { buildRecordWrite } from '../../per-server/record-writes.js'
+import type { ReadKey } from '../../servers/requests.js'
+import type { Servers } from '../../servers/servers.js'
 
-export function replacerOf(
-  replicas: ReplicaSet,
-  space: KeySpace,
-  name: string,
-  found: RedisLookup,
-): Replacer | undefined {
-  const server = replicas.all[0]!
-  const key = space.keyOf(name)
-  // A replica that missed a write would accept the condition. The script doesn't check the old entry's tags.
-  if (replicas.all.length > 1 || found.entry?.tags.length !== 0) return undefined
+export function replacerOf(servers: Servers, { space, name, found }: ReadKey): Replacer | undefined {
+  // The script doesn't check the old entry's tags.
+  if (found.entry?.tags.length !== 0) return undefined
   // After a `clear`, versions can be a second ahead. If the key were lost, its deletion could get an older version.
   if (timeOf(found.version) > found.at) return undefined
-  if (!server.isUp || server.refusalOf(key, replicas.slotStrategy.keysToRead(space, key)) !== undefined)
-    return undefined
-  return async (entry, { deadline }) => {
+  const key = space.keyOf(name)
+  const send = servers.quickWriteOf(space, key)
+  if (send === undefined) return undefined
+  return (entry, { deadline }) => {
     const pastRenewals = successorOf(found.version, 0, 'fill')
-    const version = successorOf(found.version, replicas.deps.random(), 'change')
-    replicas.time.observe(version)
-    const fence = new ServerSideFence(found, space, name, replicas.known, deadline)
+    const version = successorOf(found.version, servers.random(), 'change')
+    servers.time.observe(version)
+    const fence = new ServerSideFence(found, space, name, servers.known, deadline)
     const conditions = { expected: predecessorOf(pastRenewals), fence, flags: Flag.NEEDS_VALUE | Flag.KEEPS_OLDER }
-    const writes = [buildRecordWrite(replicas, space, key, entry, version, conditions)]
-    server.flushWrites()
-    // Send it with this tick's batches, so that a render before the flush doesn't count as the server's silence.
-    const applied = await new Promise<Applied>((resolve) =>
-      server.deps.transport.beforeFlush(() => resolve(server.applyNow(writes, { deadline, isSplittable: true }))),
-    )
-    // After any failure, the caller's ordinary read and write handle it: an outage, a full server, or a moving slot.
-    if (applied.error === undefined) return applied.outcomes[0]!.kind === 'done'
-    return applied.mayHaveRun ? undefined : false
+    return send(buildRecordWrite(servers, space, key, entry, version, conditions), deadline)
   }
 }

@@ -24,7 +24,7 @@ import { versionOfFailure } from '../../per-server/clock/version-of-failure.js'
 import { buildTombstoneWrite } from '../../per-server/record-writes.js'
 import type { Replica } from '../../per-server/replica.js'
 import type { Failure, Write, WriteOutcome } from '../../per-server/write.js'
-import type { ReplicaSet } from '../../replicas/replica-set.js'
+import type { ReplicaSet } from '../replica-set.js'
 
 /**
  * A deletion or invalidation is resent if the server reports a newer version. That doesn't keep happening, so a few

@@ -2,7 +2,7 @@
 import { LAST_ATTEMPT, lostRemovalsError } from '../../../store/lost-removals.js'
 import type { MissedWrite } from '../../per-server/health/retry-queue.js'
 import type { Replica } from '../../per-server/replica.js'
-import type { ReplicaSet } from '../../replicas/replica-set.js'
+import type { ReplicaSet } from '../replica-set.js'
 
 /** The pause between attempts, in ms. An attempt fails immediately while the connection is waiting to be reopened. */
 const PAUSE = 100

@@ -2,7 +2,7 @@
  * Stops data from escaping a *scan*: a `deleteByPrefix`, or a `clear` in a Redis Cluster. A scan isn't atomic, so another
  * client can read an entry that it has yet to reach, and store the result under a key that it has already passed.
  *
- * Each scan is therefore listed in a log (`../format/scan-log.ts`), which two kinds of write check first:
+ * Each scan is therefore listed in a log (`../../format/scan-log.ts`), which two kinds of write check first:
  *
  * - A load that has read the cache isn't stored if a scan of its key overlapped it.
  * - A commit that would carry an entry past a scan deletes that entry instead, and conflicts.
@@ -11,18 +11,20 @@
  * ignores its own scans, because its calls never see the entries that it's removing. Each standalone server has its
  * own copy of the log.
  */
+
 import type { CancelTimer } from '@mtaio/core'
 import type { CacheError } from '@mtaio/exceptions'
-import type { KeySpace } from '../format/keys.js'
-import { covers, decodeScans, encodeScan, isClear, rangeOf, type Scan } from '../format/scan-log.js'
-import { NO_MARKERS, Opcode } from '../format/script-arguments.js'
-import { hasActualTimestamp, timeOf } from '../format/version.js'
-import { MAX_LEAD } from '../per-server/clock/cluster-clock.js'
-import { UNCERTAINTY } from '../per-server/fence.js'
-import type { OperationContext } from '../per-server/operation-context.js'
-import type { RedisLookup } from '../per-server/redis-lookup.js'
-import { preferUp, type Replica } from '../per-server/replica.js'
-import type { ReplicaSet } from '../replicas/replica-set.js'
+import type { KeySpace } from '../../format/keys.js'
+import { covers, decodeScans, encodeScan, isClear, rangeOf, type Scan } from '../../format/scan-log.js'
+import { NO_MARKERS, Opcode } from '../../format/script-arguments.js'
+import { hasActualTimestamp, timeOf } from '../../format/version.js'
+import { MAX_LEAD } from '../../per-server/clock/cluster-clock.js'
+import { UNCERTAINTY } from '../../per-server/fence.js'
+import type { OperationContext } from '../../per-server/operation-context.js'
+import type { RedisLookup } from '../../per-server/redis-lookup.js'
+import { preferUp, type Replica } from '../../per-server/replica.js'
+import type { ScanChecks } from '../../servers/servers.js'
+import type { ReplicaSet } from '../replica-set.js'
 
 /** How long a scan counts as running after its client was last heard from, in ms. */
 const LEASE = 5000
@@ -78,13 +80,12 @@ export class ScanLease {
 }
 
 /** Checks writes against other clients' scans. */
-export class RunningScans {
+export class RunningScans implements ScanChecks {
   /** Each server's read of the log that hasn't been sent yet, which this tick's checks share. */
   readonly #nextReads = new Map<Replica, Promise<readonly Scan[]>>()
 
   constructor(private readonly replicas: ReplicaSet) {}
 
-  /** Whether a scan of the key has been running at any time since `found`, the read that preceded a load. */
   async overlapLoad(space: KeySpace, name: string, found: RedisLookup, call: OperationContext): Promise<boolean> {
     // A `clear` in a Redis Cluster leaves no sign in the namespace's marker, because it deletes that key.
     const isPossible = this.replicas.slotStrategy.kind === 'slotted' || this.#mayHaveSeenPrefix(space, name, found)
@@ -93,12 +94,6 @@ export class RunningScans {
     return scans.some((scan) => scan.until > found.at && covers(scan, space, name))
   }
 
-  /**
-   * Returns the keys that a transaction has read and a running `deleteByPrefix` has yet to delete, if that scan could
-   * miss one of the transaction's writes. A `clear` can't, because the keys share a slot.
-   *
-   * @param created - The keys whose new entries don't derive their version from a live one.
-   */
   async doomedAmong(
     space: KeySpace,
     reads: ReadonlyMap<string, RedisLookup>,

@@ -3,21 +3,21 @@
  */
 
 import type { ChangeFeed, ChangeListener, StoreCall } from '../../../store/cache-store.js'
-import { RedisStore, type RedisStoreDependencies } from '../redis-store.js'
-import { type Counts, HitReporter } from './reporter.js'
+import type { Servers } from '../../servers/servers.js'
+import { RedisStore } from '../../store/redis-store.js'
+import type { HitReporter } from './reporter.js'
 
 export class ReportingStore extends RedisStore {
-  readonly #reporter: HitReporter
-
-  /** @param countsOf - returns the counters of all namespaces */
-  constructor(deps: RedisStoreDependencies, countsOf: () => Iterable<Counts>) {
-    super(deps)
-    this.#reporter = new HitReporter(this.replicas, countsOf)
+  constructor(
+    servers: Servers,
+    private readonly reporter: HitReporter,
+  ) {
+    super(servers)
   }
 
   override ready(call: StoreCall): Promise<void> | undefined {
     // `deadline - timeout` is the call's start time, which avoids reading the clock.
-    this.#reporter.onCall(call.deadline - call.timeout)
+    this.reporter.onCall(call.deadline - call.timeout)
     return super.ready(call)
   }
 
@@ -29,7 +29,7 @@ export class ReportingStore extends RedisStore {
     const feed = super.watch(listener)
     return {
       verify: (isRoutine) => {
-        this.#reporter.onCall(this.clock.now())
+        this.reporter.onCall(this.clock.now())
         return feed.verify(isRoutine)
       },
       close: () => feed.close(),

@@ -10,8 +10,8 @@ import { NO_VERSION, type Version } from '../../format/version.js'
 import type { OperationContext } from '../../per-server/operation-context.js'
 import { buildHardDelete, buildTombstoneWrite } from '../../per-server/record-writes.js'
 import { preferUp, type Replica } from '../../per-server/replica.js'
-import type { ReplicaSet } from '../../replicas/replica-set.js'
-import { tryServersInOrder } from '../../replicas/retry.js'
+import type { ReplicaSet } from '../replica-set.js'
+import { tryServersInOrder } from '../retry.js'
 
 /**
  * Returns a function that releases the lease, or `undefined` if another client holds it.

@@ -4,16 +4,17 @@
  * A loaded value is rejected if the key holds a newer record, but servers keep a short-lived record for only `MIN_TTL`.
  * A slow load's key is therefore polled often enough to see every record. Fast loads need no extra commands.
  */
+
 import type { CancelTimer } from '@mtaio/core'
-import { MIN_TTL } from '../format/envelope.js'
-import type { KeySpace } from '../format/keys.js'
-import { INVALIDATION_TTL } from '../format/marker.js'
-import { compareVersions } from '../format/version.js'
-import type { OperationContext } from '../per-server/operation-context.js'
-import type { RedisLookup } from '../per-server/redis-lookup.js'
-import { readRecord } from '../replicas/reads/quorum-read.js'
-import type { ReplicaSet } from '../replicas/replica-set.js'
-import { type BegunLoad, verdictOn } from './forced-load-verdict.js'
+import { MIN_TTL } from '../../format/envelope.js'
+import type { KeySpace } from '../../format/keys.js'
+import { INVALIDATION_TTL } from '../../format/marker.js'
+import { compareVersions } from '../../format/version.js'
+import type { OperationContext } from '../../per-server/operation-context.js'
+import type { RedisLookup } from '../../per-server/redis-lookup.js'
+import type { ReadKey } from '../../servers/requests.js'
+import type { Servers } from '../../servers/servers.js'
+import { verdictOn } from './forced-load-verdict.js'
 
 /**
  * The polling interval for a slow load's key, in ms. It's well below `CHECK_LIFE`, so that a few failed checks don't
@@ -36,7 +37,7 @@ export function mayHaveMissedWrite(found: RedisLookup, now: number): boolean {
   return now - found.checkedAt >= CHECK_LIFE
 }
 
-interface WatchedLoad extends BegunLoad {
+interface WatchedLoad extends ReadKey {
   /** Where the load is in the list of running loads. */
   index: number
 }
@@ -50,7 +51,7 @@ export class SlowLoads {
   #running: WatchedLoad[] = []
   #cancelTimer: CancelTimer | undefined
 
-  constructor(private readonly replicas: ReplicaSet) {}
+  constructor(private readonly servers: Servers) {}
 
   /** Starts polling a load's key for concurrent writes. Returns a function that stops the polling. */
   watch(space: KeySpace, name: string, found: RedisLookup): () => void {
@@ -69,17 +70,17 @@ export class SlowLoads {
   }
 
   /** Reads the key again. Resolves with true if that proves that the key has not been written since the load began. */
-  async check(load: BegunLoad, call: OperationContext): Promise<boolean> {
-    const { replicas } = this
+  async check(load: ReadKey, call: OperationContext): Promise<boolean> {
+    const { servers } = this
     const { space, name, found } = load
-    const askedAt = replicas.time.now()
-    const later = await readRecord(replicas, { space, name, key: space.keyOf(name), isHeaderOnly: true }, call)
+    const askedAt = servers.time.now()
+    const later = await servers.readRecord({ space, name, key: space.keyOf(name), isHeaderOnly: true }, call)
     // Unless the last check was recent, a write may have come and expired unnoticed. Only the record from before the load
     // rules that out. Another load's result doesn't, because it may have been stored after the write had expired.
     const isSameRecord = later.record !== undefined && compareVersions(later.version, found.version) === 0
     const hasSurvived = isSameRecord || later.isRenewalOf(found)
     if (!hasSurvived && mayHaveMissedWrite(found, later.at)) return false
-    if (found.ticket ? verdictOn(replicas, load, later) !== 'replace' : later.showsWriteSince(found)) return false
+    if (found.ticket ? verdictOn(servers, load, later) !== 'replace' : later.showsWriteSince(found)) return false
     found.checkedAt = askedAt
     return true
   }
@@ -90,18 +91,18 @@ export class SlowLoads {
   }
 
   #schedule(): void {
-    if (!this.replicas.isClosed) this.#cancelTimer ??= this.replicas.deps.clock.setTimer(this.#checkAll, CHECK_EVERY)
+    if (!this.servers.isClosed) this.#cancelTimer ??= this.servers.clock.setTimer(this.#checkAll, CHECK_EVERY)
   }
 
   readonly #checkAll = (): void => {
-    const now = this.replicas.time.now()
+    const now = this.servers.time.now()
     for (const load of [...this.#running]) {
       // Stop watching a load this old: its result won't be stored anyway, and it may never finish.
       if (now - load.found.at >= INVALIDATION_TTL) this.#forget(load)
       // Errors can be ignored, because a failed check doesn't advance `checkedAt`, which `fill` tests before storing
       // the value.
       else if (now - load.found.checkedAt >= CHECK_EVERY)
-        this.check(load, this.replicas.backgroundCall()).catch(() => undefined)
+        this.check(load, this.servers.backgroundCall()).catch(() => undefined)
     }
     this.#cancelTimer = undefined
     if (this.#running.length > 0) this.#schedule()

@@ -7,7 +7,7 @@ it('SlowLoads checks only the loads still in flight, however often and in whatev
   const steps = fc.array(fc.option(fc.nat(9), { freq: 2 }), { maxLength: 30, size: 'max' })
   const property = fc.property(steps, (endedOrBegun) => {
     const clock = new ManualClock()
-    const loads = new SlowLoads({ time: clock, deps: { clock }, backgroundCall: () => undefined } as never)
+    const loads = new SlowLoads({ time: clock, clock, backgroundCall: () => undefined } as never)
     const checked: string[] = []
     loads.check = async ({ name }) => checked.push(name) > 0
     const ends: (() => void)[] = []

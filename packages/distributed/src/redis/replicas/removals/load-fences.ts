@@ -1,19 +1,19 @@
 /**
  * Stops other clients' in-flight loads from caching their results, where no record would. The key or prefix goes into the
- * namespace's log (`../format/prefix-log.ts`), and the namespace's marker tells loads to check that log.
+ * namespace's log (`../../format/prefix-log.ts`), and the namespace's marker tells loads to check that log.
  */
 import type { CacheError } from '@mtaio/exceptions'
-import { watchedKeyOf } from '../../store/watched-key.js'
-import { NO_TAGS } from '../format/envelope.js'
-import { KeySpace, unusedKeyBeside } from '../format/keys.js'
-import { INVALIDATION_TTL } from '../format/marker.js'
-import { encodePrefix, nestedItemOf } from '../format/prefix-log.js'
-import { markerOperation, NO_MARKERS, Opcode } from '../format/script-arguments.js'
-import { NO_VERSION } from '../format/version.js'
-import type { OperationContext } from '../per-server/operation-context.js'
-import type { Replica } from '../per-server/replica.js'
-import type { SendToMarkers } from '../per-server/slot-strategy.js'
-import type { ReplicaSet } from '../replicas/replica-set.js'
+import { watchedKeyOf } from '../../../store/watched-key.js'
+import { NO_TAGS } from '../../format/envelope.js'
+import { KeySpace, unusedKeyBeside } from '../../format/keys.js'
+import { INVALIDATION_TTL } from '../../format/marker.js'
+import { encodePrefix, nestedItemOf } from '../../format/prefix-log.js'
+import { markerOperation, NO_MARKERS, Opcode } from '../../format/script-arguments.js'
+import { NO_VERSION } from '../../format/version.js'
+import type { OperationContext } from '../../per-server/operation-context.js'
+import type { Replica } from '../../per-server/replica.js'
+import type { SendToMarkers } from '../../per-server/slot-strategy.js'
+import type { ReplicaSet } from '../replica-set.js'
 
 /**
  * A client logs rejected keys in at most this many namespaces per `INVALIDATION_TTL`. Each takes a log and a marker, so a

@@ -1,6 +1,6 @@
 /** Decides the conflicts of a forced load (`forced-loads.ts`) from what it has read, without sending anything. */
-import { isGap, NO_TAGS } from '../format/envelope.js'
-import type { KeySpace } from '../format/keys.js'
+
+import { isGap, NO_TAGS } from '../../format/envelope.js'
 import {
   compareVersions,
   instantOf,
@@ -9,16 +9,10 @@ import {
   isWithinRenewals,
   kindOf,
   type Version,
-} from '../format/version.js'
-import type { RedisLookup } from '../per-server/redis-lookup.js'
-import type { ReplicaSet } from '../replicas/replica-set.js'
-
-/** An in-flight load. `found` is the result of the cache read that preceded it. */
-export interface BegunLoad {
-  readonly space: KeySpace
-  readonly name: string
-  readonly found: RedisLookup
-}
+} from '../../format/version.js'
+import type { RedisLookup } from '../../per-server/redis-lookup.js'
+import type { ReadKey } from '../../servers/requests.js'
+import type { Servers } from '../../servers/servers.js'
 
 /**
  * What a forced load does with the record that it finds when it has finished:
@@ -49,12 +43,12 @@ const VERDICTS = {
 type Case = keyof typeof VERDICTS
 
 /** @param later - A read that followed the load. */
-export function verdictOn(replicas: ReplicaSet, load: BegunLoad, later: RedisLookup): (typeof VERDICTS)[Case] {
-  return VERDICTS[caseOf(replicas, load, later)]
+export function verdictOn(servers: Servers, load: ReadKey, later: RedisLookup): (typeof VERDICTS)[Case] {
+  return VERDICTS[caseOf(servers, load, later)]
 }
 
 /** The first case that applies wins. */
-function caseOf(replicas: ReplicaSet, load: BegunLoad, later: RedisLookup): Case {
+function caseOf(servers: Servers, load: ReadKey, later: RedisLookup): Case {
   const { found } = load
   const { version, entry, record } = later
   if (compareVersions(version, found.version) <= 0) return 'unchanged'
@@ -75,14 +69,14 @@ function caseOf(replicas: ReplicaSet, load: BegunLoad, later: RedisLookup): Case
   }
   if (later.state === 'deleted') return 'deletion'
   if (kind === 'expiry') return 'expiry'
-  return !isEarlier && isFromLaterLoad(replicas, load, later) ? 'later load' : 'load that may have begun earlier'
+  return !isEarlier && isFromLaterLoad(servers, load, later) ? 'later load' : 'load that may have begun earlier'
 }
 
 /**
  * An ordinary load's value is dated by the record or invalidation that it read. It's from a later load if that can't
  * have escaped this load's read.
  */
-function isFromLaterLoad({ slotStrategy }: ReplicaSet, { space, name, found }: BegunLoad, later: RedisLookup): boolean {
+function isFromLaterLoad({ slotStrategy }: Servers, { space, name, found }: ReadKey, later: RedisLookup): boolean {
   if (kindOf(later.version) === 'load') return !found.mayLackWrite
   const markers = [
     ...slotStrategy.keysToRead(space, space.keyOf(name)),

@@ -4,8 +4,10 @@ import { inVirtualTime, type Testbed } from '#kit/simulated/virtual-time.js'
 import { EPOCH } from '../../../../../../simulation/src/deployments/client.js'
 import { checkSharedOptions } from '../../../shared-cache/options.js'
 import { createRootDependencies, SharedCacheImpl } from '../../../shared-cache/shared-cache-impl.js'
+import { ReplicatedServers } from '../../replicas/replicated-servers.js'
+import { chooseSlotStrategy } from '../../slot-strategies/choose-strategy.js'
 import { textOf } from '../../transport/protocol/reply.js'
-import { MIN_READS, REPORT_INTERVAL } from './reporter.js'
+import { HitReporter, MIN_READS, REPORT_INTERVAL } from './reporter.js'
 import { ReportingStore } from './reporting-store.js'
 import { decodeReports, reportsKeyOf } from './reports.js'
 
@@ -13,8 +15,11 @@ import { decodeReports, reportsKeyOf } from './reports.js'
 function openReportingCache(testbed: Testbed, nearCache: boolean) {
   const { set, process } = testbed.client('reporting')
   const options = checkSharedOptions({ nearCache, clock: process.clock })
-  const deps = { ...set.deps, encryption: options.encryption, writesJson: false, inheritsTags: false }
-  const store: ReportingStore = new ReportingStore(deps, () => [root.reporter.counts])
+  const servers = new ReplicatedServers(set.deps, chooseSlotStrategy)
+  const store: ReportingStore = new ReportingStore(
+    servers,
+    new HitReporter(servers.replicas, () => [root.reporter.counts]),
+  )
   const root = createRootDependencies({ kind: 'DistributedCache', store, options })
   return new SharedCacheImpl(root)
 }

@@ -1,0 +1,36 @@
+/** Reads a key for `explain`, without read repair: once across all replicas, and once on each server. */
+import type { ReportOptions } from '../../../store/key-report.js'
+import type { KeySpace } from '../../format/keys.js'
+import type { OperationContext } from '../../per-server/operation-context.js'
+import type { RedisLookup } from '../../per-server/redis-lookup.js'
+import type { Replica } from '../../per-server/replica.js'
+import type { Copies } from '../../servers/requests.js'
+import type { ReplicaSet } from '../replica-set.js'
+import { askingAll, type ReadRequest, readRecord } from './quorum-read.js'
+
+export async function inspect(
+  replicas: ReplicaSet,
+  space: KeySpace,
+  name: string,
+  { withValue, withReplicas }: ReportOptions,
+  call: OperationContext,
+): Promise<{ found: RedisLookup; copies?: Copies }> {
+  const request = { space, name, key: space.keyOf(name), isHeaderOnly: !withValue, mustKnow: true, skipsRepair: true }
+  const { all } = replicas
+  const alone = withReplicas && all.length > 1 ? all.map((from) => readAlone(replicas, request, from, call)) : undefined
+  const found = await readRecord(replicas, request, askingAll(call))
+  if (!withReplicas) return { found }
+  const answers = await Promise.all(alone ?? [found])
+  return { found, copies: answers.map((own, i) => ({ node: all[i]!.id, own })) }
+}
+
+async function readAlone(
+  replicas: ReplicaSet,
+  request: ReadRequest,
+  from: Replica,
+  call: OperationContext,
+): Promise<RedisLookup | Error> {
+  if (!from.isUp) return from.failure!
+  const alone = { ...call, maxWaitWhileDown: 0, quorums: { ...call.quorums, read: 1, isStrict: false } }
+  return readRecord(replicas, { ...request, from }, alone).catch((error: Error) => error)
+}
