@@ -24,12 +24,12 @@ export function replacerOf(servers: Servers, { space, name, found }: ReadKey): R
   const key = space.keyOf(name)
   const send = servers.quickWriteOf(space, key)
   if (send === undefined) return undefined
-  return (entry, { deadline }) => {
+  return async (entry, { deadline }) => {
     const pastRenewals = successorOf(found.version, 0, 'fill')
     const version = successorOf(found.version, servers.random(), 'change')
     servers.time.observe(version)
     const fence = new ServerSideFence(found, space, name, servers.known, deadline)
     const conditions = { expected: predecessorOf(pastRenewals), fence, flags: Flag.NEEDS_VALUE | Flag.KEEPS_OLDER }
-    return send(buildRecordWrite(servers, space, key, entry, version, conditions), deadline)
+    return await send(buildRecordWrite(servers, space, key, entry, version, conditions), deadline)
   }
 }
