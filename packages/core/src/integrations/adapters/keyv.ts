@@ -2,8 +2,9 @@
  * `@mtaio/core/keyv`: a store for Keyv 5 and 6. Through Keyv, it also works with cache-manager and
  * `@nestjs/cache-manager`.
  */
+
 import type { Cache } from '../../api/cache.js'
-import { OWN_KEYS } from '../../input/entry-checks.js'
+import { internalsOf } from '../../interop/internals.js'
 import { KeyvInstances, sharedStoreError } from './keyv-instances.js'
 import { lifetime, namespaceFor } from './namespace.js'
 
@@ -149,7 +150,7 @@ export class KeyvStore {
   async clear(): Promise<void> {
     const entries = this.#entriesOf(undefined)
     // The other instances' namespaces are nested in the root, so `clear` would empty them too.
-    return entries === this.#root ? entries.deleteByPrefix(OWN_KEYS) : entries.clear()
+    return entries === this.#root ? internalsOf(entries).deleteOwnKeys() : entries.clear()
   }
 
   /**
