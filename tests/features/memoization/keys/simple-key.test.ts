@@ -11,5 +11,11 @@ it('simpleKey returns the same key as argumentKey for every primitive that it ac
   const simple = values.filter((value) => simpleKey(value) !== undefined)
   expect(simple.length).toBeGreaterThan(500)
   expect(simple.map(simpleKey)).toEqual(simple.map((value) => spellArguments([value], new ClassMarks()).plain))
+  // A trailing `undefined` sends a call through the encoder, and only adds to its signature.
+  for (const value of simple) {
+    const encoded = spellArguments([value, undefined], new ClassMarks())
+    const { plain, signature } = spellArguments([value], new ClassMarks())
+    expect(encoded).toEqual({ plain, signature: `${signature}2v` })
+  }
   expect(spellArguments([7], new ClassMarks()).signature).toBe(NUMBER_SIGNATURE)
 })
