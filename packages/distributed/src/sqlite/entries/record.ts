@@ -12,6 +12,7 @@
  */
 
 import { crc32 } from '../../codec/crc32.js'
+import { withRoomForHeader } from '../../codec/headroom.js'
 import { asBuffer } from '../../codec/utf8.js'
 import type { StoredEntry } from '../../store/cache-store.js'
 
@@ -39,11 +40,10 @@ const NO_TAGS: readonly string[] = []
 export function encodeRecord(key: string, entry: StoredEntry): Uint8Array {
   const details = detailsOf(entry)
   const payloadAt = details === undefined ? HEADER_BYTES : DETAILS_AT + Buffer.byteLength(details)
-  const record = Buffer.allocUnsafe(payloadAt + entry.payload.length)
+  const record = withRoomForHeader(payloadAt, entry.payload)
   record[FLAGS_AT] = entry.codec | (entry.compressed ? IS_COMPRESSED : 0) | (details === undefined ? 0 : HAS_DETAILS)
   record.writeDoubleBE(entry.expiresAt, EXPIRY_AT)
   if (details !== undefined) record.writeUInt32BE(record.write(details, DETAILS_AT), HEADER_BYTES)
-  record.set(entry.payload, payloadAt)
   record.writeUInt32BE(checksumOf(key, record))
   return record
 }
