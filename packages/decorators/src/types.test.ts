@@ -30,7 +30,7 @@ describe('the type of a wrapped function', () => {
     const cached = withCache(anything)(findUser)
     expectTypeOf(cached).toExtend<typeof findUser>()
     expectTypeOf(cached.original).toEqualTypeOf<typeof findUser>()
-    expectTypeOf(cached.invalidate).toEqualTypeOf<(id: number, options?: { deep: boolean }) => Promise<boolean>>()
+    expectTypeOf(cached.invalidate).toEqualTypeOf<(id: number, options?: { deep: boolean }) => Promise<void>>()
     expectTypeOf(cached.refresh).toEqualTypeOf<typeof findUser>()
     // @ts-expect-error: an id is a number
     void cached('7')

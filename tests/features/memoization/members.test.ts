@@ -211,7 +211,9 @@ describeConventions(({ run, isLegacy }) => {
     )
     const repo = new Repo()
     await repo.find!('7')
-    expect(await cachedMethod(repo, 'find').invalidate('7')).toBe(true)
+    expect(keys()).toHaveLength(1)
+    await cachedMethod(repo, 'find').invalidate('7')
+    expect(keys()).toEqual([])
   })
 
   it("exposes a member's invalidate and keyOf through cachedMethod, scoped to the instance", async () => {
@@ -227,9 +229,10 @@ describeConventions(({ run, isLegacy }) => {
     )
     const [north, south] = [new Shop('north'), new Shop('south')] as const
     for (const shop of [north, south]) await Promise.all([shop.find!('7'), shop.all])
-    expect(await cachedMethod(north, 'find').invalidate('7')).toBe(true)
-    expect(await cachedMethod(north, north.find!).invalidate('7')).toBe(false)
-    expect(await cachedMethod(north, 'all').invalidate()).toBe(true)
+    await cachedMethod(north, 'find').invalidate('7')
+    expect(keys()).toHaveLength(3)
+    await cachedMethod(north, north.find!).invalidate('7')
+    await cachedMethod(north, 'all').invalidate()
     expect(keys()).toEqual(['Shop.all:("south")()', 'Shop.find:("south")7'])
     expect(cachedMethod(staticOf(Shop), 'total').keyOf()).toBe('Shop.total:()')
     expect(calls).toHaveLength(4)
@@ -291,7 +294,7 @@ describeConventions(({ run, isLegacy }) => {
       expect([await shop.rate!(), await shop.rate!(), await shop.forget!(), await shop.rate!()]).toEqual([
         1,
         1,
-        true,
+        undefined,
         2,
       ])
     })

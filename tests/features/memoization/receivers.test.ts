@@ -34,11 +34,14 @@ describeConventions(({ run }) => {
   })
 
   it('finds a method while a test spies on it', async () => {
-    const user = new (usersIn(new TTLCache(), {}))('Ada')
+    const cache = new TTLCache()
+    const user = new (usersIn(cache, {}))('Ada')
     vi.spyOn(user, 'me')
     for (const member of ['me', user.me]) {
       await user.me()
-      expect(await cachedMethod(user, member as () => Promise<string>).invalidate()).toBe(true)
+      expect(cache.size).toBe(1)
+      await cachedMethod(user, member as () => Promise<string>).invalidate()
+      expect(cache.size).toBe(0)
     }
   })
 })
@@ -151,7 +154,9 @@ it('tells how to invalidate a wrapped function whose `keyThis` needs an instance
   const service = { tenant: 'acme', find }
   await service.find(7)
   await expect(service.find.invalidate(7)).rejects.toThrow(/cachedMethod/)
-  expect(await cachedMethod(service, 'find').invalidate(7)).toBe(true)
+  await cachedMethod(service, 'find').invalidate(7)
+  await service.find(7)
+  expect(find.getStats().loads).toBe(2)
 })
 
 it('gives subclasses their own results of nameless functions that are installed as methods', async () => {

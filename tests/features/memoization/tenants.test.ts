@@ -35,7 +35,8 @@ describe('cachePut', () => {
     const find = readerWith('users')
     await save('7')
     expect(await entryOf('7')).toMatchObject({ tags: ['users'], ttl: 3600 })
-    expect(await find.invalidate('7')).toBe(true)
+    await find.invalidate('7')
+    expect(await entryOf('7')).toBeUndefined()
   })
 
   it('applies the tags of readers that have only missed for other tenants', async () => {

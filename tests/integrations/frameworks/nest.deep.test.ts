@@ -65,7 +65,7 @@ describe.each(applications)('a NestJS application compiled by %s, on %s', (compi
       expect((await get('services/orders/1', north)).body).toEqual({ ...north, page: '1', run: 1 })
       expect((await get('services/orders/1', south)).body).toEqual({ ...south, page: '1', run: 2 })
     }
-    expect((await get('services/orders/1/forget', north)).body).toBe('true')
+    await get('services/orders/1/forget', north)
     expect((await get('services/orders/1', south)).body.run).toBe(2)
     expect((await get('services/orders/1', north)).body.run).toBe(3)
   })

@@ -60,7 +60,10 @@ export interface CacheStats {
   readonly weight: number
   /** The number of values written. */
   readonly sets: number
-  /** The number of entries deleted. It excludes `clear()` and, on a shared cache, `deleteByTag`. */
+  /**
+   * The number of entries deleted. It excludes `clear()` and, on a shared cache, `deleteByTag`. On Redis, `invalidate`
+   * and `cacheEvict` count only if they read the entry, as they do when there's a `'delete'` listener.
+   */
   readonly deletes: number
   /** The number of entries evicted because the cache was full. Evictions by a Redis server aren't counted. */
   readonly evictions: number

@@ -41,7 +41,7 @@ it('a handwritten mock of a memoized function compiles without an invalidateAll 
   const original = async (id: number) => id
   const findUser = memoize(new TTLCache(), original)
   const controls = {
-    invalidate: async () => true,
+    invalidate: async () => undefined,
     refresh: original,
     keyOf: () => 'key',
     getStats: findUser.getStats,

@@ -36,7 +36,7 @@ it.each([
   const cache = new TTLCache()
   const find = withCache(cache, { namespace: 'user' })(evaluate(source))
   await Promise.all(['7', '8'].map(find))
-  expect(await find.invalidate('7')).toBe(true)
+  await find.invalidate('7')
   expect([...cache.sync.keys()]).toEqual(['user:8'])
   expect(warnings).toEqual([])
 })

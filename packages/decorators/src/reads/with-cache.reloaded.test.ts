@@ -278,7 +278,8 @@ describe('withCache keys', () => {
   it('are the same for an argument that is undefined and one that is left out', async () => {
     const page = withCache(cache)(async (id: string, size = 20, _signal?: AbortSignal) => `${id} ${size}`)
     expect(await page('a', undefined)).toBe('a 20')
-    expect([await page.invalidate('a'), cache.size]).toEqual([true, 0])
+    await page.invalidate('a')
+    expect(cache.size).toBe(0)
     expect(page.keyOf('a', undefined, new AbortController().signal)).toBe(page.keyOf('a'))
   })
 
@@ -668,10 +669,10 @@ describe('when and unless', () => {
 })
 
 describe('invalidate', () => {
-  it('removes one result, and returns whether it was there', async () => {
+  it('removes one result, and resolves to nothing', async () => {
     const cached = withCache(cache)(find)
     for (const id of ['a', 'b']) await cached(id)
-    expect([await cached.invalidate('a'), await cached.invalidate('a')]).toEqual([true, false])
+    expect([await cached.invalidate('a'), await cached.invalidate('a')]).toEqual([undefined, undefined])
     for (const id of ['a', 'b']) await cached(id)
     expect(calls).toEqual([['a'], ['b'], ['a']])
   })

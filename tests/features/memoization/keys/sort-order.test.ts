@@ -50,7 +50,9 @@ it('caches IDs that look like directions, and invalidates them in any order', as
   await list({ tenant: 1, id: 1 })
   await list({ tenant: 1, id: 1 })
   expect(run).toHaveBeenCalledOnce()
-  expect(await list.invalidate({ id: 1, tenant: 1 })).toBe(true)
+  await list.invalidate({ id: 1, tenant: 1 })
+  await list({ tenant: 1, id: 1 })
+  expect(run).toHaveBeenCalledTimes(2)
 })
 
 it.each([

@@ -67,7 +67,8 @@ export function testUncacheable(open: Open): void {
       ]) {
         expect(await call(argument)).toBe('answer')
       }
-      expect([await find.invalidate(argument), source.mock.calls.length]).toEqual([false, 5])
+      await find.invalidate(argument)
+      expect(source).toHaveBeenCalledTimes(5)
     })
 
     it('an argument of ten million Cyrillic letters is cached', async () => {

@@ -362,7 +362,8 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, () => Promise<unkn
     },
     'fn.delete(id)': async () => {
       const count = counterIn(cacheOf().cache)
-      expect([await count('a'), await count('b'), await count.invalidate('a')]).toEqual([1, 2, true])
+      expect([await count('a'), await count('b')]).toEqual([1, 2])
+      await count.invalidate('a')
       expect([await count('a'), await count('b')]).toEqual([3, 2])
     },
     'pMemoizeClear(fn), fn.clear()': async () => {
