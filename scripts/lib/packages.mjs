@@ -1,6 +1,7 @@
 /** Reads the publishable packages' manifests and entry points, and copies their published files. */
 import { cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { basename, join } from 'node:path'
+import { installedReadme } from './installed-readme.mjs'
 
 /** @typedef {{ folder: string, manifest: Record<string, any> }} Package */
 
@@ -60,6 +61,8 @@ export function copyPackage({ folder, manifest }, target, changes) {
   for (const path of manifest.files.filter((pattern) => !pattern.startsWith('!'))) {
     cpSync(join(folder, path), join(target, path), { recursive: true })
   }
+  const readme = readFileSync(join(folder, 'README.md'), 'utf8')
+  writeFileSync(join(target, 'README.md'), installedReadme(readme, `packages/${basename(folder)}`))
   const changed = { ...manifest, scripts: undefined, devDependencies: undefined, ...changes }
   writeFileSync(join(target, 'package.json'), `${JSON.stringify(changed, null, 2)}\n`)
 }

@@ -40,6 +40,10 @@ it.each(INSTALLERS)('the packed tarballs install and run with %s', async (instal
   await expectProgramToRun(project, '@mtaio')
   await expectEveryEntryPoint(project, '@mtaio')
   await expectCommandToRun(project)
+  for (const name of readdirSync(join(root, 'packages'))) {
+    const readme = readFileSync(join(project, 'node_modules/@mtaio', name, 'README.md'), 'utf8')
+    expect(readme.match(/\]\([\w./-]+\.(md|svg|ts)\b/g), `links to missing files in ${name}`).toBeNull()
+  }
 })
 
 it.each(INSTALLERS)("the core-only command is enough for the README's in-memory example with %s", async (install) => {
