@@ -21,9 +21,9 @@ const KEEP_RANGE = [
   /@npm:/,
   // These are test tools, not libraries that mtaio integrates with.
   /^(@types\/|fast-check@|selfsigned@)/,
-  // cache-manager needs Keyv 5, and aliases cover Keyv 6.
-  /^(keyv@|@keyv\/)/,
-  // These run the Prisma 7 recipes. Prisma 8 has a different API.
+  // The workspace tests Keyv 5 with cache-manager 7, and the frameworks test the newest versions.
+  /^(keyv@\^5|@keyv\/)/,
+  // These run the Prisma 7 recipes. Prisma 8 is `@prisma/orm-postgres`.
   /^(prisma|@prisma\/.*)@\^7/,
   // The Drizzle adapter for nestjs-cls doesn't accept later major versions of these peers.
   /^(nestjs-cls|@nestjs-cls\/transactional)@/,

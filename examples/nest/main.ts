@@ -36,7 +36,7 @@ cache.on('error', console.error)
 const counts = NODES ? cache : new TTLCache({ maxSize: 100_000 })
 
 // Keyv's JSON would turn entities into plain objects, whose @Exclude() fields Nest then sends.
-const responses = new Keyv({ store: new KeyvStore(cache), serialize: undefined, deserialize: undefined })
+const responses = new Keyv({ store: new KeyvStore(cache), serialization: false })
 responses.on('error', console.error)
 
 interface User {

@@ -13,7 +13,7 @@ importers:
         version: 0.6.4
       '@nestjs/cache-manager':
         specifier: ^12.0.6
-        version: 12.0.6(@nestjs/common@12.9.0(reflect-metadata@0.2.2)(rxjs@7.8.2))(@nestjs/core@12.9.0)(cache-manager@7.2.12)(keyv@5.6.0)(rxjs@7.8.2)
+        version: 12.0.6(@nestjs/common@12.9.0(reflect-metadata@0.2.2)(rxjs@7.8.2))(@nestjs/core@12.9.0)(cache-manager@8.0.1)(keyv@6.3.0)(rxjs@7.8.2)
       '@nestjs/common':
         specifier: ^12.9.0
         version: 12.9.0(reflect-metadata@0.2.2)(rxjs@7.8.2)
@@ -27,11 +27,11 @@ importers:
         specifier: ^6.8.0
         version: 6.8.0(@nestjs/common@12.9.0(reflect-metadata@0.2.2)(rxjs@7.8.2))(@nestjs/core@12.9.0)(reflect-metadata@0.2.2)
       cache-manager:
-        specifier: ^7.2.12
-        version: 7.2.12
+        specifier: ^8.0.1
+        version: 8.0.1
       keyv:
-        specifier: ^5.6.0
-        version: 5.6.0
+        specifier: ^6.3.0
+        version: 6.3.0
       pg:
         specifier: ^8.23.1
         version: 8.23.1
@@ -57,14 +57,12 @@ packages:
   '@borewit/text-codec@1.0.0':
     resolution: {integrity: sha512-pUdMADLizaWPvHsfdzbbOSjVwUoc6giqbMJlqXKNfWL9BlZ6ylKVDtHyb+AexhtlweGIsbobALKvhaBqbcq7fA==}
 
-  '@cacheable/utils@2.5.2':
-    resolution: {integrity: sha512-tg+/fHidqcD3cDa1n3CzrGjCVL9UzxP4UORvMgNtR1qSa3k95v8qkD3JfigHJwkoyec3ewI4pDlSIvWbs709pQ==}
+  '@cacheable/utils@4.0.0':
+    resolution: {integrity: sha512-fwvwifzTrnYAD28wkDq2SvLia6I0TVuSXf8KOluffpB3j7qbeaY8xtKs3p1gY9gqGeLNkjvkJNRNN1DaQLhJkQ==}
+    engines: {node: '>=22.19.0'}
 
   '@electric-sql/pglite@0.6.4':
     resolution: {integrity: sha512-iRuBmkwJ0/vjJ9YQDJC1kk5s1eZI+hiNE9bvLXF7FaO0nvLyYc31l4sek+oDmBkBYz8rJp/XK6gg3SnTdNs0vQ==}
-
-  '@keyv/serialize@1.1.1':
-    resolution: {integrity: sha512-dXn3FZhPv0US+7dtJsIi2R+c7qWYiReoEh5zUntWCf4oSpMNib8FDhSoed6m3QyZdx5hK7iLFkYk3rNxwt8vTA==}
 
   '@lukeed/csprng@1.1.0':
     resolution: {integrity: sha512-Z7C/xXCiGWsg0KuKsHTKJxbWhpI3Vs5GwLfOean7MGyVFGqdRgBbAjOCh6u4bbjPc/8MJ2pZmK/0DLdCbivLDA==}
@@ -295,8 +293,9 @@ packages:
     resolution: {integrity: sha512-/Nf7TyzTx6S3yRJObOAV7956r8cr2+Oj8AC5dt8wSP3BQAoeX58NoHyCU8P8zGkNXStjTSi6fzO6F0pBdcYbEg==}
     engines: {node: '>= 0.8'}
 
-  cache-manager@7.2.12:
-    resolution: {integrity: sha512-glz4pNLt93aUmwcxknVym30tFNYwje1uHr0C1dFvUKRzUxcBDQfBpQ0mn1M9ZWAWbPxNFp4cJr8kXIxomaubOw==}
+  cache-manager@8.0.1:
+    resolution: {integrity: sha512-CyWszjPVA11VB7W/kY3jpuiVL7EsRiXkQuKiQhCLMU5VuKunYQ7AxLJUFAoS9mJiXHQmWanH/mnWVxEaveQ04Q==}
+    engines: {node: '>=22.19.0'}
 
   call-bind-apply-helpers@1.0.2:
     resolution: {integrity: sha512-Sp1ablJ0ivDkSzjcaJdxEunN5/XvksFJ2sMBFfq6x0ryhQV/2b/KwFe21cMpmHtPOSij8K99/wSfoEuTObmuMQ==}
@@ -415,8 +414,8 @@ packages:
     resolution: {integrity: sha512-1cDNdwJ2Jaohmb3sg4OmKaMBwuC48sYni5HUw2DvsC8LjGTLK9h+eb1X6RyuOHe4hT0ULCW68iomhjUoKUqlPQ==}
     engines: {node: '>= 0.4'}
 
-  hashery@3.0.6:
-    resolution: {integrity: sha512-o5cIFPKDvcNbz8gjVfiguXhjnByXuEPLT3c39hsxD59sLA/6odMTRQNT2DFskAo/i8URfwLZfnqJG1xjVCBi+Q==}
+  hashery@4.0.0:
+    resolution: {integrity: sha512-/Uxu9vsULpETPJZTCmFiqeUorO3VABIduylaN+8d+duv+WL03+F6e8D/NOYDKrWORXWlCsH3rk05lx3vtCFl9g==}
     engines: {node: '>=22.18'}
 
   hasown@2.0.4:
@@ -452,8 +451,9 @@ packages:
     resolution: {integrity: sha512-RKYVTCjAnRthyJes037NX/IiqeidgN1xc3j1RjFfECFp28A1GVwK9nA+i0rJPaHqSZwygLzRnFlzUuHFoWWy+Q==}
     engines: {node: '>=6'}
 
-  keyv@5.6.0:
-    resolution: {integrity: sha512-CYDD3SOtsHtyXeEORYRx2qBtpDJFjRTGXUtmNEMGyzYOKj1TE3tycdlho7kA1Ufx9OYWZzg52QFBGALTirzDSw==}
+  keyv@6.3.0:
+    resolution: {integrity: sha512-V251M5o3iwqnyf+9idQcOfiqmWFTmabAG6OBt4VuumveU7H8aI7x0TsITDi75HzWZyY79aSZtOiSDEwXSYeP0g==}
+    engines: {node: '>= 22.19.0'}
 
   math-intrinsics@1.1.0:
     resolution: {integrity: sha512-/IXtbwEk5HTPyEwyKX6hGkYXxM9nbj64B+ilVJnC/R6B0pH5G4V3b0pVbL7DBj4tkhBAppbQUlf6F6Xl9LHu1g==}
@@ -696,23 +696,21 @@ snapshots:
 
   '@borewit/text-codec@1.0.0': {}
 
-  '@cacheable/utils@2.5.2':
+  '@cacheable/utils@4.0.0':
     dependencies:
-      hashery: 3.0.6
-      keyv: 5.6.0
+      hashery: 4.0.0
+      keyv: 6.3.0
 
   '@electric-sql/pglite@0.6.4': {}
 
-  '@keyv/serialize@1.1.1': {}
-
   '@lukeed/csprng@1.1.0': {}
 
-  '@nestjs/cache-manager@12.0.6(@nestjs/common@12.9.0(reflect-metadata@0.2.2)(rxjs@7.8.2))(@nestjs/core@12.9.0)(cache-manager@7.2.12)(keyv@5.6.0)(rxjs@7.8.2)':
+  '@nestjs/cache-manager@12.0.6(@nestjs/common@12.9.0(reflect-metadata@0.2.2)(rxjs@7.8.2))(@nestjs/core@12.9.0)(cache-manager@8.0.1)(keyv@6.3.0)(rxjs@7.8.2)':
     dependencies:
       '@nestjs/common': 12.9.0(reflect-metadata@0.2.2)(rxjs@7.8.2)
       '@nestjs/core': 12.9.0(@nestjs/common@12.9.0(reflect-metadata@0.2.2)(rxjs@7.8.2))(@nestjs/platform-express@12.9.0)(reflect-metadata@0.2.2)(rxjs@7.8.2)
-      cache-manager: 7.2.12
-      keyv: 5.6.0
+      cache-manager: 8.0.1
+      keyv: 6.3.0
       rxjs: 7.8.2
 
   '@nestjs/common@12.9.0(reflect-metadata@0.2.2)(rxjs@7.8.2)':
@@ -876,10 +874,11 @@ snapshots:
 
   bytes@3.1.2: {}
 
-  cache-manager@7.2.12:
+  cache-manager@8.0.1:
     dependencies:
-      '@cacheable/utils': 2.5.2
-      keyv: 5.6.0
+      '@cacheable/utils': 4.0.0
+      hookified: 3.3.1
+      keyv: 6.3.0
 
   call-bind-apply-helpers@1.0.2:
     dependencies:
@@ -1020,7 +1019,7 @@ snapshots:
 
   has-symbols@1.1.0: {}
 
-  hashery@3.0.6:
+  hashery@4.0.0:
     dependencies:
       hookified: 3.3.1
 
@@ -1052,9 +1051,9 @@ snapshots:
 
   iterare@1.2.1: {}
 
-  keyv@5.6.0:
+  keyv@6.3.0:
     dependencies:
-      '@keyv/serialize': 1.1.1
+      hookified: 3.3.1
 
   math-intrinsics@1.1.0: {}
 

@@ -7,7 +7,8 @@ import { CacheNode } from '@mtaio/distributed/node'
 import * as vitest from 'vitest'
 
 const require = createRequire(import.meta.url)
-const { Keyv } = require('keyv')
+// The suite has no release for Keyv 6.
+const { Keyv } = require('keyv-5')
 const { default: keyvTestSuite, keyvIteratorTests } = require('@keyv/test-suite')
 
 vitest.describe('over TTLCache', () => {

@@ -259,11 +259,15 @@ it("codec: 'json' exposes an @Exclude() field and drops an @Expose() getter, as 
   expect((await request('/users/7')).body).toEqual({ id: '7', name: 'Ada', password: 'secret' })
 })
 
-it('the NestJS recipe fails to start with Keyv 6, which would expose @Exclude() fields', async () => {
-  const withKeyv6 = application.replace(/\.(c?js)$/, '-keyv-6.$1')
-  writeFileSync(withKeyv6, readFileSync(application, 'utf8').replace(/(["'])keyv\1/, "'keyv-6'"))
-  const { url, stop, output } = startServer(process.execPath, [withKeyv6, 'local'], {})
+it('the NestJS recipe also hides @Exclude() fields on a hit with Keyv 5', async () => {
+  const withKeyv5 = application.replace(/\.(c?js)$/, '-keyv-5.$1')
+  writeFileSync(withKeyv5, readFileSync(application, 'utf8').replace(/(["'])keyv\1/, "'keyv-5'"))
+  const [node] = await startNodes(1)
+  const { url, stop } = startServer(process.execPath, [withKeyv5, 'listed', node.address], {})
   onTestFinished(stop)
-  await expect(url).rejects.toThrow()
-  expect(output()).toContain('Error: Keyv 6 would still use JSON')
+  async function request() {
+    const response = await fetch(`${await url}/products`)
+    return { body: await response.json(), cache: response.headers.get('x-cache') }
+  }
+  await expect.poll(request, { ...PATIENTLY, interval: 400 }).toEqual({ body: SHOWN, cache: 'HIT' })
 })

@@ -18,8 +18,8 @@ it.each(tableBelow('adapters.md', 'Library adapters').map(([, names, from]) => [
 )
 
 describe.each([
-  { library: 'Keyv 5', text: 'const users = new Keyv', result: 'users', keyv: 'keyv', inOutage: undefined },
-  { library: 'Keyv 6', text: 'const users = new Keyv', result: 'users', keyv: 'keyv-6', inOutage: undefined },
+  { library: 'Keyv 5', text: 'const users = new Keyv', result: 'users', keyv: 'keyv-5', inOutage: undefined },
+  { library: 'Keyv 6', text: 'const users = new Keyv', result: 'users', keyv: 'keyv', inOutage: undefined },
   { library: 'cache-manager', text: 'cache-manager', result: 'manager', keyv: 'keyv', inOutage: undefined },
   { library: 'unstorage', text: 'createStorage', result: 'storage', keyv: 'keyv', inOutage: 'rejected' },
 ])('the $library recipe', ({ text, result, keyv, inOutage }) => {
@@ -53,39 +53,47 @@ describe.each([
   })
 })
 
-it.each(KINDS)('cache-manager caches a listed DTO as an instance, and logs an unlisted one, on %s', async (kind) => {
-  const app = await deploy(kind)
-  const { manager, UserDto } = await app.run(`${recipe('cache-manager')}return { manager, UserDto }`)
-  expect(await manager.wrap('user:7', async () => 'reloaded', 60_000)).toStrictEqual(new UserDto())
-  expect(app.errors()).toBe('')
-  class PostDto {}
-  expect(await manager.wrap('post:7', async () => new PostDto(), 60_000)).toBeInstanceOf(PostDto)
-  expect(await manager.wrap('post:7', async () => 'reloaded', 60_000)).toBe('reloaded')
-  expect(app.errors()).toMatch(/PostDto.*`classes`/)
-})
+describe.each([
+  ['cache-manager', 'keyv'],
+  ['cache-manager-7', 'keyv'],
+  ['cache-manager-7', 'keyv-5'],
+])('%s with %s', (managerPackage, keyvPackage) => {
+  const modules = { 'cache-manager': require(managerPackage), keyv: require(keyvPackage) }
 
-it.each([
-  ['as printed', recipe('cache-manager')],
-  ['without classes', recipe('cache-manager').replace(', classes: { UserDto }', '')],
-])('in memory, cache-manager shares a concurrent load, and its hits return copies: %s', async (_name, code) => {
-  const app = await deploy('TTLCache')
-  const manager = await app.run(`${code}return manager`)
-  const find = () => manager.wrap('user:8', async () => ({ name: 'Grace' }), 60_000)
-  const [first, second] = await Promise.all([find(), find()])
-  expect(first).toBe(second)
-  expect(await find()).not.toBe(await find())
-})
+  it.each(KINDS)('cache-manager caches a listed DTO as an instance, and logs an unlisted one, on %s', async (kind) => {
+    const app = await deploy(kind)
+    const { manager, UserDto } = await app.run(`${recipe('cache-manager')}return { manager, UserDto }`, {}, modules)
+    expect(await manager.wrap('user:7', async () => 'reloaded', 60_000)).toStrictEqual(new UserDto())
+    expect(app.errors()).toBe('')
+    class PostDto {}
+    expect(await manager.wrap('post:7', async () => new PostDto(), 60_000)).toBeInstanceOf(PostDto)
+    expect(await manager.wrap('post:7', async () => 'reloaded', 60_000)).toBe('reloaded')
+    expect(app.errors()).toMatch(/PostDto.*`classes`/)
+  })
 
-itOnRedis("cache-manager's wrap returns the loader's result while Redis is down", async () => {
-  const app = await deploy('Redis')
-  const manager = await app.run(`${recipe('cache-manager')}return manager`)
-  await app.redis!.stop()
-  expect(await manager.wrap('user:8', async () => 'Grace', 60_000)).toBe('Grace')
+  it.each([
+    ['as printed', recipe('cache-manager')],
+    ['without classes', recipe('cache-manager').replace(', classes: { UserDto }', '')],
+  ])('in memory, cache-manager shares a concurrent load, and its hits return copies: %s', async (_name, code) => {
+    const app = await deploy('TTLCache')
+    const manager = await app.run(`${code}return manager`, {}, modules)
+    const find = () => manager.wrap('user:8', async () => ({ name: 'Grace' }), 60_000)
+    const [first, second] = await Promise.all([find(), find()])
+    expect(first).toBe(second)
+    expect(await find()).not.toBe(await find())
+  })
+
+  itOnRedis("cache-manager's wrap returns the loader's result while Redis is down", async () => {
+    const app = await deploy('Redis')
+    const manager = await app.run(`${recipe('cache-manager')}return manager`, {}, modules)
+    await app.redis!.stop()
+    expect(await manager.wrap('user:8', async () => 'Grace', 60_000)).toBe('Grace')
+  })
 })
 
 describe.each([
-  ['keyv', undefined],
-  ['keyv-6', 'rejected'],
+  ['keyv-5', undefined],
+  ['keyv', 'rejected'],
 ])('%s', (name, outcome) => {
   const { Keyv } = require(name)
 

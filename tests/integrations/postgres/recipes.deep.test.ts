@@ -61,6 +61,15 @@ const ORMS: Record<string, (url: string) => Promise<Opened>> = {
     }
   },
   async Prisma(url) {
+    const db = openPrisma(url)
+    return {
+      names: { db },
+      migrate: (sql) => openPool(url).query(sql),
+      rename: (name, beforeCommit) =>
+        db.transaction((tx: any) => tx.orm.public.User.where({ id: 1 }).updateFirst({ name }).then(beforeCommit)),
+    }
+  },
+  async 'Prisma 7'(url) {
     const { PrismaPg } = requireFramework('@prisma/adapter-pg')
     const { PrismaClient } = await generatePrismaClient()
     const prisma = new PrismaClient({ adapter: new PrismaPg({ connectionString: url }) })
@@ -98,6 +107,21 @@ const ORMS: Record<string, (url: string) => Promise<Opened>> = {
         dataSource.transaction((tx: any) => tx.update(User, 1, { name }).then(beforeCommit)),
     }
   },
+}
+
+/** Opens a Prisma 8 client. A contract that's written in code needs no generator. */
+function openPrisma(url: string) {
+  const { defineContract, postgres15, postgresDriver } = requireFramework('@prisma/orm-postgres/contract-builder')
+  const requiredCapabilities = [...postgres15, ...postgresDriver]
+  const contract = defineContract({ requiredCapabilities }, ({ field, model, type }: any) => ({
+    models: {
+      User: model('User', { fields: { id: field.column(type.Int()).id(), name: field.column(type.String()) } }),
+      Product: model('Product', { fields: { id: field.column(type.Int()).id(), price: field.column(type.Decimal()) } }),
+    },
+  }))
+  const db = requireFramework('@prisma/orm-postgres/runtime').default({ contract, url, verifyContractSignature: false })
+  onTestFinished(() => db.close())
+  return db
 }
 
 let prismaClient: Promise<any> | undefined
@@ -148,10 +172,13 @@ it.runIf(HAS_POSTGRES)('the docs/postgres.md example survives broken connections
   await expectMemoryLimit(cache)
 })
 
-it.each(['Drizzle', 'Kysely', 'TypeORM', 'Prisma'])("%s polls with the guide's pool limits and timeouts", (heading) => {
-  const [, limits] = /polls = new Pool\((.*?)\)/.exec(blockWith('postgres.md', 'followPostgres('))!
-  expect(codeBelow(heading)).toContain(limits)
-})
+it.each(['Drizzle', 'Kysely', 'TypeORM', 'Prisma', 'Prisma 7'])(
+  "%s polls with the guide's pool limits and timeouts",
+  (heading) => {
+    const [, limits] = /polls = new Pool\((.*?)\)/.exec(blockWith('postgres.md', 'followPostgres('))!
+    expect(codeBelow(heading)).toContain(limits)
+  },
+)
 
 it.runIf(HAS_POSTGRES)(
   "tenants in one namespace see a changed row only if the follower's tags have no prefix",
@@ -200,7 +227,7 @@ describe.runIf(HAS_POSTGRES).each(KINDS)('the followPostgres recipes over %s', (
   })
 
   it.each(Object.keys(ORMS))('%s caches a row until a transaction or psql has changed it', async (heading) => {
-    const table = heading === 'Prisma' ? 'User' : 'users'
+    const table = heading.startsWith('Prisma') ? 'User' : 'users'
     const tables = { [table]: ['id'] }
     const database = await postgres.open(`create table "${table}" as select 1 as id, 'Ada' as name`, {})
     const orm = await ORMS[heading]!(database.url)
@@ -252,10 +279,27 @@ it.runIf(HAS_POSTGRES).each(Object.keys(ORMS))(
 )
 
 describe.runIf(HAS_POSTGRES && KINDS.includes('Redis'))('a Prisma row with a Decimal', () => {
-  it("is cached on Redis only with the recipe's classes option", async () => {
+  it("keeps its BigNumber on a hit with the recipe's classes option", async () => {
     const price = '12345678901234567890.123456789'
     const database = await postgres.open(`create table "Product" as select 1 as id, ${price} as price`, {})
-    const { prisma } = (await ORMS.Prisma!(database.url)).names as any
+    const db = openPrisma(database.url)
+    const { BigNumber } = requireFramework('@prisma/orm-postgres/runtime')
+    const code = blockWith('postgres-reference.md', 'BigNumber').replace(/^import .*/gm, '')
+    const cache = await evaluate<any>(`${code}return cache`, {
+      BigNumber,
+      createCache: (url: string, options: object) => createCache(url, { ...options, operationTimeout: '20s' }),
+      process: { env: { CACHE_URL: `redis://${caches.redis().address}` } },
+    })
+    onTestFinished(() => cache.close())
+    const read = () => cache.getOrSet('big-number', () => db.orm.public.Product.first({ id: 1 }))
+    const row = await read().then(read)
+    expect([row.price instanceof BigNumber, row.price.toFixed(), cache.getStats().loads]).toEqual([true, price, 1])
+  })
+
+  it("is cached on Redis only with the Prisma 7 recipe's classes option", async () => {
+    const price = '12345678901234567890.123456789'
+    const database = await postgres.open(`create table "Product" as select 1 as id, ${price} as price`, {})
+    const { prisma } = (await ORMS['Prisma 7']!(database.url)).names as any
     const { Prisma } = await generatePrismaClient()
     const [source] = /^const \{ Decimal \}.*?^\}\)/ms.exec(pages)!
     const env = { CACHE_URL: `redis://${caches.redis().address}` }
