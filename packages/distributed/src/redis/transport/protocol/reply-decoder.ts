@@ -138,5 +138,6 @@ export class ReplyDecoder {
 
 /** Returns a plain `Uint8Array` view, so that callers can copy with `slice`. On a `Buffer`, `slice` doesn't copy. */
 function plain(bytes: Uint8Array): Uint8Array {
-  return new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.length)
+  // Reading `buffer` makes V8 move a small array's bytes out of its heap, which costs more than decoding a short reply.
+  return Buffer.isBuffer(bytes) ? new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.length) : bytes
 }
