@@ -22,7 +22,7 @@ it('enterWith inside a synchronous aroundTransaction callback is visible to the 
   const { sync } = new TTLCache()
   const requests = new AsyncLocalStorage<string>()
   const after = requests.run('caller', () => {
-    aroundTransaction(sync, () => requests.enterWith('transaction'))
+    void aroundTransaction(sync, () => requests.enterWith('transaction'))
     return requests.getStore()
   })
   expect(after).toBe('transaction')

@@ -218,7 +218,7 @@ describe('memoize warns once', () => {
     const { cache } = await openBackend('memory')
     const streamCats = async () => completions().create({ ...request('cats'), stream: true })
     const cached = memoize(cache, streamCats, { namespace: 'streamCats' })
-    await missJoinAndHit(async () => collect(await cached()))
+    expect(await missJoinAndHit(async () => collect(await cached()))).toHaveLength(4)
     expect(warnings).toEqual([expect.stringMatching(/streamCats\(\).* stream/)])
   })
 

@@ -78,7 +78,7 @@ async function runTop(args: string[]): Promise<void> {
       if (name === 'q' || (ctrl && name === 'c')) process.emit('SIGINT')
     })
   }
-  observer.start(show)
+  void observer.start(show)
 }
 
 async function runDashboard(args: string[]): Promise<void> {
@@ -97,7 +97,7 @@ async function runDashboard(args: string[]): Promise<void> {
     await server.close()
     await observer.stop()
   })
-  observer.start()
+  void observer.start()
   if (values.json) printJson({ url: server.url })
   else print(`mtaio dashboard on ${server.url}`)
 }

@@ -43,7 +43,7 @@ it.each([
 it('the shared load is canceled once all of its callers have left', () =>
   onOneServer(CLUSTER, async (setting) => {
     const [controller, load] = [new AbortController(), vi.fn()]
-    await queue(setting, Array(2).fill([load, { signal: controller.signal }]))
+    expect(await queue(setting, Array(2).fill([load, { signal: controller.signal }]))).toHaveLength(2)
     setting.store.take()
     controller.abort()
     await setting.sleep(2000)
