@@ -5,8 +5,9 @@ import { expect, it, vi } from 'vitest'
 import { numbered, openFile, openRaw, passSeconds, tempPath } from '#kit/clients/cache-files.js'
 
 it.each([
-  { calls: 10_000, codes: [] },
-  { calls: 11_000, codes: ['QUEUE_FULL'] },
+  { calls: 10_000, codes: [], neighbor: 'kept' },
+  // Too many tags clear their own namespace (docs/limits.md).
+  { calls: 11_000, codes: ['QUEUE_FULL'], neighbor: undefined },
 ])(
   '$calls invalidations on a locked file take effect, and keep sessions and other namespaces',
   async (expected) => {
@@ -45,7 +46,7 @@ it.each([
     expect(cache.errors).toMatchObject(expected.codes.map((code) => ({ code })))
     for (const params of reads)
       expect([await other.find({ ...params }), await other.find(params)]).toEqual(['new', 'new'])
-    expect(await other.cache.get('neighbor')).toBe('kept')
+    expect(await other.cache.get('neighbor')).toBe(expected.neighbor)
     for (const each of other.bystanders)
       expect([...(await each.getMany(keys)).values()]).toEqual(Array(20).fill('kept'))
   },
