@@ -6,7 +6,7 @@ import { titleOf, wideTable } from './results.js'
 import { type OperationName, ROWS, type Row } from './rows.js'
 
 /** Each caller makes one call per slice. */
-const BRIEFLY: Method = { rounds: 1, ms: 0, warmUpMs: 0 }
+const BRIEFLY: Method = { rounds: 1, ms: 0, maxWarmUps: 1 }
 
 async function open({ backend, value }: Row): Promise<Backend> {
   const resources = new AsyncDisposableStack()

@@ -13,7 +13,8 @@ export interface Method {
   readonly rounds: number
   /** The duration of a slice. */
   readonly ms: number
-  readonly warmUpMs: number
+  /** The most slices that a side may take to warm up. */
+  readonly maxWarmUps: number
 }
 
 type Side = 'mtaio' | 'plain'
@@ -21,6 +22,10 @@ type Side = 'mtaio' | 'plain'
 const SIDES: readonly Side[] = ['mtaio', 'plain']
 const OPERATIONS = { ...CACHE_OPERATIONS, ...FEATURE_OPERATIONS }
 const LIGHT_SLOTS = 256
+/** V8 is still compiling a path after 8,000 calls, and a slow path needs longer to make them than a fast one. */
+const WARM_UP_KEYS = 15_000
+/** Compiling also takes time, however quickly the calls are made. */
+const MIN_WARM_UPS = 4
 
 /** @throws Error if a call fails, or if a check finds a wrong result */
 export async function compare(backend: Backend, row: Row, inFlight: number, method: Method): Promise<Cell> {
@@ -29,19 +34,25 @@ export async function compare(backend: Backend, row: Row, inFlight: number, meth
   const prepare = OPERATIONS[row.operation]
   const workloads = { mtaio: await prepare(backend.mtaio, input), plain: await prepare(backend.plain, input) }
 
-  const takeTurn = async (side: Side, ms: number, checkedSlot: number): Promise<Cost> => {
+  const takeTurn = async (side: Side, checkedSlot: number): Promise<Cost> => {
     try {
-      const cost = await measure(backend, () => runSlice(workloads[side], slots, inFlight, ms))
+      const cost = await measure(backend, () => runSlice(workloads[side], slots, inFlight, method.ms))
       await workloads[side].check(checkedSlot)
       return cost
     } catch (cause) {
       throw new Error(`${side} failed in "${titleOf(row)}": ${(cause as Error).message}`, { cause })
     }
   }
-  for (const side of SIDES) await takeTurn(side, method.warmUpMs, slots - 1)
+  for (const side of SIDES) {
+    let keys = 0
+    for (let turn = 0; turn < method.maxWarmUps && (turn < MIN_WARM_UPS || keys < WARM_UP_KEYS); turn++) {
+      const { wallUs } = await takeTurn(side, slots - 1)
+      keys += ((method.ms * 1000) / wallUs) * (row.batch ?? 1)
+    }
+  }
   const costs: Record<Side, Cost[]> = { mtaio: [], plain: [] }
   for (let round = 0; round < method.rounds; round++) {
-    for (const side of SIDES) costs[side].push(await takeTurn(side, method.ms, round % slots))
+    for (const side of SIDES) costs[side].push(await takeTurn(side, round % slots))
   }
 
   const timesOf = (side: Side) => new Map(costs[side].map(({ wallUs }, round) => [round, wallUs]))

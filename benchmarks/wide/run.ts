@@ -24,8 +24,8 @@ interface Options {
   readonly ms?: number
 }
 
-const FULL: Method = { rounds: 9, ms: 100, warmUpMs: 800 }
-const QUICK: Method = { rounds: 3, ms: 50, warmUpMs: 300 }
+const FULL: Method = { rounds: 9, ms: 100, maxWarmUps: 16 }
+const QUICK: Method = { rounds: 3, ms: 50, maxWarmUps: 6 }
 const OPERATION_NAMES = [...new Set(ROWS.map(({ operation }) => operation))]
 
 const program = benchmarkCommand('wide', 'Times each feature. A failed call or an incorrect result ends the run.')
