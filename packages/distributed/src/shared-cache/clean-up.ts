@@ -42,6 +42,7 @@ export function outdatesOldValue(kind: ChangeKind, call: Pick<StoreCall, 'isOrig
  * it could delete the newer value. It never rejects, because the store queues failed deletions for retry.
  *
  * @param isRequested - Whether the operation that failed was itself a `delete`.
+ * @returns Whether the values are gone, and no in-flight load can bring them back.
  */
 export async function deleteOldValues(
   store: StoreNamespace,
@@ -49,13 +50,19 @@ export async function deleteOldValues(
   failed: StoreCall,
   error: unknown,
   isRequested: boolean,
-): Promise<void> {
+): Promise<boolean> {
   // Deleting a missing key normally writes a tombstone. That blocks the failed write if it arrives late, and stops
   // in-flight loads from caching stale data. But a server that rejected the write may be out of memory, so in that
   // case, delete only keys that exist.
   const ifPresent = error instanceof CacheConnectionError && outcomeOf(error) === 'refused'
   const call = cleanUpCall(failed)
-  await Promise.allSettled(keys.map(async (key) => store.remove(key, call, { ifPresent, isRequested })))
+  let isFenced = true
+  const onUnfenced = (): void => {
+    isFenced = false
+  }
+  const options = { ifPresent, isRequested, onUnfenced }
+  const removals = await Promise.allSettled(keys.map(async (key) => store.remove(key, call, options)))
+  return isFenced && removals.every(({ status }) => status === 'fulfilled')
 }
 
 /**

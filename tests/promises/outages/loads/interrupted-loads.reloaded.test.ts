@@ -50,7 +50,7 @@ it('a cachePut rejected with OOM removes the previous result without adding a to
     )
     await cache.set('user:old', 'old')
     node.refusal = 'OOM'
-    for (const id of ['new', 'old']) await expect(save(id)).rejects.toMatchObject({ code: 'OOM' })
+    for (const id of ['new', 'old']) expect(await save(id)).toBe(LONGER)
     expect([node.addedTombstones, await cache.get('user:old')]).toEqual([[], undefined])
   }))
 
@@ -63,7 +63,7 @@ describe.each([ONE_SERVER, REDIS_CLUSTER])('if $name rejects a cachePut of an un
       )
       const load = await beginLoad(scenario[loader], 'user:{7}')
       node.refusal = 'OOM'
-      await expect(save('{7}')).rejects.toMatchObject({ code: 'OOM' })
+      expect(await save('{7}')).toBe('new')
       node.refusal = undefined
       await load.finish('old')
       expect([await other.get('user:{7}'), node.addedTombstones]).toEqual([undefined, []])

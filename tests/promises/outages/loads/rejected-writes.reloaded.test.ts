@@ -62,7 +62,7 @@ describe.each([ONE_SERVER, REDIS_CLUSTER])('on $name', (deployment) => {
       const save = cachePut(cache, USER)(async (_id: string) => 'a row that is longer than the old one')
       await cache.set('user:1', 'old')
       node.refusal = 'OOM'
-      for (const id of ['1', '2', '3']) await expect(save(id)).rejects.toMatchObject({ code: 'OOM' })
+      for (const id of ['1', '2', '3']) await save(id)
       expect([await other.get('user:1'), node.addedTombstones]).toEqual([undefined, []])
     }))
 })
