@@ -15,6 +15,14 @@ export function isProgramWide(node: object): boolean {
   return can('unref') || ((can('connect') || can('query')) && (can('close') || can('end')))
 }
 
+/**
+ * Recognizes any realm's global object, which belongs to no value. Under Jest, jsdom's objects lead to both the test's
+ * and Node.js's own, and reading the properties of the latter aborts the process.
+ */
+export function isGlobalObject(node: object): boolean {
+  return 'globalThis' in node && (node.globalThis === node || node.globalThis === globalThis)
+}
+
 /** Looks for a method without calling a getter of the same name. */
 function hasMethod(prototype: object | null, name: string): boolean {
   if (prototype === null || !(name in prototype)) return false

@@ -5,7 +5,7 @@
 import { layoutOf, type Measurement } from './heap-layout.js'
 import { sizeOfLeaf } from './leaf-size.js'
 import type { Shapes } from './shapes.js'
-import { isProgramWide } from './shared-state.js'
+import { isGlobalObject, isProgramWide } from './shared-state.js'
 
 /** The most children to measure in one object. Both are primes, so that a sample rarely lines up with a pattern. */
 const LARGE_SAMPLE = 10_007
@@ -58,6 +58,7 @@ class Walk implements Measurement {
     // The loop also visits the objects that are added while it runs, so a deep value can't overflow the stack.
     for (const [node, standsFor] of this.#found) {
       try {
+        if (node !== root && isGlobalObject(node)) continue
         if (node === root || !isProgramWide(node)) total += standsFor * this.#visit(node, standsFor)
         else if (!this.skipsInternals) return undefined
       } catch {
@@ -81,8 +82,6 @@ class Walk implements Measurement {
     for (let position = start; position < childCount; position += step) {
       const child = childAt(Math.floor(position))
       this.#treeLength++
-      // The global object belongs to no value, but a jsdom document, for example, refers to it.
-      if (child === globalThis) continue
       if (!isObject(child)) leaves += sizeOfLeaf(child)
       else if (this.#found.has(child)) this.#treeLength = 0
       else if (this.#found.size < MOST_OBJECTS) this.#found.set(child, standsFor * step)
