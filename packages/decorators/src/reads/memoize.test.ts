@@ -155,3 +155,14 @@ it('the error for `ttl: 0` names a remedy that shares concurrent calls without c
   const shared = memoize(cache, count, { ttl: () => 0 })
   expect([await Promise.all([shared(), shared()]), await shared()]).toEqual([[1, 1], 2])
 })
+
+it("invalidate removes a result that was set by hand under a second spelling's key", async () => {
+  const cache = new TTLCache()
+  const find = memoize(cache, async (id: string | number) => typeof id, { namespace: 'warmed' })
+  await find(7)
+  await find('7')
+  await cache.set(find.keyOf('7'), 'warmed')
+  expect(await find('7')).toBe('warmed')
+  await find.invalidate('7')
+  expect(await find('7')).toBe('string')
+})
