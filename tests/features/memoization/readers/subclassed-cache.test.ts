@@ -14,6 +14,8 @@ const WRAPPERS: Record<string, (load: Load<unknown>) => Load<unknown>> = {
       load({ key, stale, signal, setTtl, setTags, noStore }),
   'runs the loader in another async context': (load) => (context) =>
     turn().then(() => outside.runInAsyncScope(() => load(context))),
+  'passes a proxy of the context': (load) => (context) =>
+    load(new Proxy(context, { get: (target, name) => Reflect.get(target, name) })),
 }
 
 describe.each(Object.entries(WRAPPERS))('with a getOrSet override that %s', (_, wrap) => {
@@ -38,4 +40,19 @@ describe.each(Object.entries(WRAPPERS))('with a getOrSet override that %s', (_, 
     const responses = await Promise.all([download('x'), download('x')])
     expect(await Promise.all(responses.map((response) => response.text()))).toEqual(['x', 'x'])
   })
+})
+
+it('concurrent calls each get their own stream, even if a task queue hides both the context and the load', async () => {
+  class Queued extends TTLCache {
+    override getOrSet(key: string, load?: any, options?: any): Promise<any> {
+      const queued: Load<unknown> = ({ stale, signal, setTtl, setTags, noStore }) =>
+        turn().then(() =>
+          outside.runInAsyncScope(() => load({ key, stale, signal, setTtl, setTags, noStore: () => noStore() })),
+        )
+      return super.getOrSet(key, queued, options)
+    }
+  }
+  const download = memoize(new Queued(), async (name: string) => new Response(name), { unless: () => true })
+  const responses = await Promise.all([download('x'), download('x'), download('x')])
+  expect(await Promise.all(responses.map((response) => response?.text()))).toEqual(['x', 'x', 'x'])
 })
