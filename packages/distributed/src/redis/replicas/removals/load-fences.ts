@@ -13,6 +13,7 @@ import { NO_VERSION } from '../../format/version.js'
 import type { OperationContext } from '../../per-server/operation-context.js'
 import type { Replica } from '../../per-server/replica.js'
 import type { SendToMarkers } from '../../per-server/slot-strategy.js'
+import { readAll } from '../repair/scan.js'
 import type { ReplicaSet } from '../replica-set.js'
 
 /**
@@ -60,6 +61,17 @@ export class KeyFences {
     if (markerSets[0]![0] === markerSets[1]![0]) markerSets.pop()
     const errors = await Promise.all(markerSets.map((markers) => mark(markers, call)))
     return errors.find((error) => error !== undefined)
+  }
+
+  /** Implements `StoreNamespace.fenceUnusedTag`. */
+  async addForUnusedTag(space: KeySpace, tag: string, prefix: string, call: OperationContext): Promise<boolean> {
+    const { all, time, slotStrategy } = this.replicas
+    // With hash slots, a prefix would need a marker in every slot.
+    if (all.length > 1 || !time.isKnown || slotStrategy.kind === 'slotted') return false
+    if ((await this.add(space, prefix, call)) !== undefined) return false
+    // Storing an entry creates its tags' markers, so this finds any load that ended before the fence.
+    const markers = await readAll(this.replicas, all[0]!, slotStrategy.tagMarkersOf(space, [tag]), call)
+    return markers.values().every((marker) => marker === null)
   }
 
   #admits(path: string): boolean {
