@@ -34,9 +34,9 @@ function hasMethod(prototype: object | null, name: string): boolean {
  * Whether a symbol or a non-enumerable property links one class instance to another. That's how a MikroORM entity
  * refers to its entity manager. Plain data in such a property isn't internal.
  */
-export function isClassInternal(owner: object, child: unknown): boolean {
+export function isClassInternal(parent: object, child: unknown): boolean {
   if (typeof child !== 'object' || child === null) return false
-  return !isPlain(owner) && !isError(owner) && !isPlain(child) && !isBuiltInData(child)
+  return !isPlain(parent) && !isError(parent) && !isPlain(child) && !isBuiltInData(child)
 }
 
 /** Also accepts an object from another realm, or without a prototype. */

@@ -117,8 +117,8 @@ function removalOf(by: InvalidatedBy | undefined): string {
     case 'prefix':
       return `It was deleted by the prefix '${by.prefix}'.`
     case 'lost-marker': {
-      const owner = by.tag === undefined ? `the namespace '${by.namespace}'` : `its tag '${by.tag}'`
-      return `The marker of ${owner} was evicted or lost, so the entry is treated as invalid.`
+      const subject = by.tag === undefined ? `the namespace '${by.namespace}'` : `its tag '${by.tag}'`
+      return `The marker of ${subject} was evicted or lost, so the entry is treated as invalid.`
     }
   }
 }

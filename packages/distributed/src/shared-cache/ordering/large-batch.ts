@@ -10,7 +10,7 @@ import type { OperationCounter, Request } from './queued-operation.js'
 const BYTES_PER_KEY = 400
 
 /** The memory budget that a batch counts against, and the callbacks through which it queues its keys. */
-export interface BatchOwner {
+export interface BatchHost {
   readonly budget: PendingWriteBudget
   /** Queues the change for one key. The batch's `operationEnded` is called when that change finishes. */
   submit(key: string, request: Request): void
@@ -40,13 +40,13 @@ export class LargeBatch implements OperationCounter {
   constructor(
     private readonly keys: readonly string[],
     private readonly requestAt: (index: number) => Request,
-    private readonly owner: BatchOwner,
+    private readonly host: BatchHost,
   ) {
     this.ended = this.#end.promise
     this.#open = keys.length
     const weight = keys.reduce((sum, _, index) => sum + weightOf(requestAt(index), BYTES_PER_KEY), 0)
     this.#weightPerKey = Math.ceil(weight / keys.length)
-    owner.budget.bytes += this.#weightPerKey * keys.length
+    host.budget.bytes += this.#weightPerKey * keys.length
   }
 
   /** Queues the key's change immediately, if it's part of this batch and isn't queued yet. */
@@ -55,7 +55,7 @@ export class LargeBatch implements OperationCounter {
     const index = waiting.get(key)
     if (index === undefined) return
     waiting.delete(key)
-    this.owner.submit(key, this.requestAt(index))
+    this.host.submit(key, this.requestAt(index))
   }
 
   /**
@@ -71,15 +71,15 @@ export class LargeBatch implements OperationCounter {
       const key = this.keys[index]!
       if (this.#waiting?.delete(key) === false) continue
       this.#room--
-      this.owner.submit(key, this.requestAt(index))
+      this.host.submit(key, this.requestAt(index))
     }
     this.#isSubmitting = false
   }
 
   operationEnded(): void {
-    this.owner.budget.bytes -= this.#weightPerKey
+    this.host.budget.bytes -= this.#weightPerKey
     if (--this.#open > 0) return this.advance(1)
-    this.owner.onEnd()
+    this.host.onEnd()
     this.#end.resolve()
   }
 
