@@ -1,5 +1,5 @@
 /** `invalidate` and `cacheEvict` delete without reading first, and must still do everything that the read was for. */
-import type { Cache } from '@mtaio/core'
+import { aroundTransaction, type Cache } from '@mtaio/core'
 import { cacheEvict, cachePut, entryOf, memoize } from '@mtaio/decorators'
 import { describe, expect, it, vi } from 'vitest'
 import { BACKENDS, startBackend } from '#kit/clients/every-backend.js'
@@ -31,6 +31,7 @@ const REMOVALS: [string, Removal][] = [
   ['invalidate', (_, find) => find.invalidate('7')],
   ['cacheEvict with entryOf', (_, find) => cacheEvict((_self, id: string) => entryOf(find, id))(write)('7')],
   ['cacheEvict with a key', (cache) => cacheEvict(cache, BY_KEY)(write)('7')],
+  ['invalidate in aroundTransaction', (cache, find) => aroundTransaction(cache, () => find.invalidate('7'))],
 ]
 
 describe.each([ONE_SERVER, TWO_REPLICAS, MAJORITY, REDIS_CLUSTER])('on $name', (deployment) => {
@@ -154,6 +155,19 @@ describe.each(BACKENDS)('on %s', (backend) => {
     cache.on('delete', listener)
     await Promise.all(['7', '8', '9'].map((id) => find.invalidate(id)))
     expect([listener.mock.calls, cache.getStats().deletes]).toEqual([[['find:8']], 1])
+  })
+
+  it("invalidate in aroundTransaction gives a 'delete' listener its result after the commit", async () => {
+    const cache = (await startBackend(backend))()
+    const find = findIn(cache, () => 'row')
+    await find('7')
+    const listener = vi.fn()
+    cache.on('delete', listener)
+    await aroundTransaction(cache, async () => {
+      await Promise.all(['7', '8'].map((id) => find.invalidate(id)))
+      expect(listener).not.toHaveBeenCalled()
+    })
+    expect(listener.mock.calls).toEqual([['find:7']])
   })
 
   it('invalidate calls a replacement of delete', async () => {

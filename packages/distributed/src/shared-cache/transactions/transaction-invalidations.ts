@@ -51,7 +51,7 @@ export class TransactionInvalidations<T> implements DeferrableWrites<T> {
 
   async deleteUnread(key: string): Promise<void> {
     this.state.entries.checkKey(key)
-    await this.defer('deleteMany', [key])
+    await this.defer('deleteUnread', [key])
   }
 
   async deleteMany(keys: readonly string[]): Promise<Map<string, boolean>> {
