@@ -139,7 +139,48 @@ describe("a tag's marker gets a TTL once its only result, which had none, is rem
 
   it("by a cachePut that can't store its result", () =>
     markerTtlAfter(300, { ttl: FOREVER }, (cache) => cachePut(cache, BY_KEY)(write)('7')))
+
+  it.each<[string, (cache: Cache, other: Cache) => Promise<unknown>]>([
+    ['its cachePut', (cache) => cachePut(cache, { ...BY_KEY, ttl: FOREVER })(async (_id: string) => 'row')('7')],
+    ['its touch', (cache) => cache.touch('find:7', FOREVER)],
+    ['its set', (cache) => cache.set('find:7', 'row', { ttl: FOREVER, tags: ['users'] })],
+    [
+      "a read after another client's touch",
+      (cache, other) => other.touch('find:7', FOREVER).then(() => cache.get('find:7')),
+    ],
+  ])('if the function has a TTL, but the client knows better from %s', (_, dropTtl) =>
+    inScenario(ONE_SERVER, async ({ testbed, node, cache, other }) => {
+      const markerTtl = () => node.engine.execute(['PTTL', 'mtaio#//tag:users'])
+      const find = findIn(cache, () => 'row', { ttl: 300 })
+      await find('7')
+      await dropTtl(cache, other)
+      expect(markerTtl()).toBe(-1)
+      await find.invalidate('7')
+      await testbed.sleep(60_000)
+      expect(markerTtl()).toBeGreaterThan(0)
+
+      await find('7')
+      const reads = recordCommands(node, READS)
+      await find.invalidate('7')
+      expect(reads).toEqual([])
+    }),
+  )
 })
+
+it("a scan frees the markers that an uninformed client's deletion left, once another deletion has read its entry", () =>
+  inScenario(ONE_SERVER, async ({ testbed, node, cache, other }) => {
+    const markerTtl = () => node.engine.execute(['PTTL', 'mtaio#//tag:users'])
+    await other.set('far:7', 'row', { ttl: FOREVER, tags: ['users'] })
+    await other.set('far:8', 'row', { ttl: FOREVER, tags: ['others'] })
+    const evict = cacheEvict(cache, { ...BY_KEY, namespace: 'far' })(write)
+    await evict('7')
+    await testbed.sleep(60_000)
+    expect(markerTtl()).toBe(-1)
+    cache.on('delete', () => undefined)
+    await evict('8')
+    await testbed.sleep(60_000)
+    expect(markerTtl()).toBeGreaterThan(0)
+  }))
 
 describe.each(BACKENDS)('on %s', (backend) => {
   it("invalidate resolves to nothing, and gives a 'delete' listener only the results that existed", async () => {

@@ -108,7 +108,7 @@ function recordRead(
   found: RedisLookup,
 ): void {
   // Keep the remembered tags after a deletion, because the key is likely to get the same ones again.
-  if (found.record?.isTombstone === false) replicas.lastSeenTags.note(key, found.record.tags)
+  if (found.record?.isTombstone === false) replicas.lastSeenTags.noteEntry(key, found.record)
   // If the load stores nothing, later misses shouldn't keep fetching the tags that an earlier loader added.
   else if (tags?.length && replicas.lastSeenTags.of(key) !== undefined) replicas.lastSeenTags.note(key, tags)
   found.tags = tags ?? NO_TAGS
