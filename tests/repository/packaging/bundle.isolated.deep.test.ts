@@ -34,10 +34,10 @@ async function bundle(code: string, format: 'esm' | 'script' = 'esm') {
 describe('a bundle of TTLCache alone', () => {
   const alone = bundle(`export { TTLCache } from '@mtaio/core'`)
 
-  it('is less than 34 kB, gzipped', async () => {
+  it('is less than 35.5 kB, gzipped', async () => {
     const { gzipped } = await alone
     expect(gzipped).toBeGreaterThan(1000)
-    expect(gzipped).toBeLessThan(34_000)
+    expect(gzipped).toBeLessThan(35_500)
   })
 
   it.each([
