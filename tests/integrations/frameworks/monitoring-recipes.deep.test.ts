@@ -48,9 +48,9 @@ it.each([
   ['guide', `${blockWith('monitoring.md', 'traceCaches(')}return users`],
   ['TSDoc', `${exampleWith('core/src/integrations/telemetry/otel.ts', 'showKey')}return cache`],
 ])('the tracing example in the %s keeps email addresses and tokens out of spans', async (source, code) => {
-  const requireFromCore = createRequire(new URL('../../../packages/core/package.json', import.meta.url))
-  const { trace } = requireFromCore('@opentelemetry/api')
-  const sdk = requireFromCore('@opentelemetry/sdk-trace-base')
+  const requireFromFeatures = createRequire(new URL('../../features/package.json', import.meta.url))
+  const { trace } = requireFromFeatures('@opentelemetry/api')
+  const sdk = requireFromFeatures('@opentelemetry/sdk-trace-base')
   const exporter = new sdk.InMemorySpanExporter()
   trace.setGlobalTracerProvider(
     new sdk.BasicTracerProvider({ spanProcessors: [new sdk.SimpleSpanProcessor(exporter)] }),
