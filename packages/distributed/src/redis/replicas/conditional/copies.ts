@@ -10,7 +10,7 @@ import { majorityOf } from '../../per-server/quorums.js'
 import type { Write } from '../../per-server/write.js'
 import type { NamedWrite } from '../../servers/requests.js'
 import type { ReplicaSet } from '../replica-set.js'
-import { replicate } from '../writes/quorum-write.js'
+import { replicate } from '../writes/replicate.js'
 import type { WriteResult } from '../writes/write-request.js'
 
 /**

@@ -3,9 +3,9 @@
 import { compareVersions, replicatedRenewalOf, successorOf } from '../../format/version.js'
 import type { OperationContext } from '../../per-server/operation-context.js'
 import type { RenewRequest } from '../../servers/requests.js'
-import { readAllReplicas } from '../reads/quorum-read.js'
+import { readAllReplicas } from '../reads/all-replicas.js'
 import type { ReplicaSet } from '../replica-set.js'
-import { replicate } from '../writes/quorum-write.js'
+import { replicate } from '../writes/replicate.js'
 
 export async function renew(
   replicas: ReplicaSet,

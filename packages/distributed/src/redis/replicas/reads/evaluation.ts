@@ -8,26 +8,21 @@ import {
   decodeHeader,
   FORMAT,
   invalidRecordError,
-  isGap,
   NO_TAGS,
   type StoredRecord,
   VERSION_AT,
 } from '../../format/envelope.js'
 import { decodeRecordOrGap, FORMAT_1, isOldEnvelope } from '../../format/old-data.js'
-import { classifyRecord, findLostMarker, hasRead, hasSameVersion } from '../../format/record-status.js'
+import { findLostMarker, hasRead, hasSameVersion } from '../../format/record-status.js'
 import { copyVersion, NO_VERSION, type Version } from '../../format/version.js'
 import type { OperationContext } from '../../per-server/operation-context.js'
-import { isStrictMajority } from '../../per-server/quorums.js'
 import { RedisLookup, type ReplicaResponse } from '../../per-server/redis-lookup.js'
-import type { Replica } from '../../per-server/replica.js'
-import { allServersFailedError, unconfirmedError } from '../failures.js'
+import { allServersFailedError } from '../failures.js'
 import { needsMigrationError } from '../format-check.js'
-import { isFlagged } from '../originals/flags.js'
 import type { ReplicaSet } from '../replica-set.js'
 import type { ReadRequest } from './read-request.js'
 import type { ReadTargets } from './read-targets.js'
-import { isUndecided } from './undecided.js'
-import { judgeRecord, type Verdict } from './verdict.js'
+import type { Verdict } from './verdict.js'
 
 /** One try at a read. */
 export interface ReadAttempt {
@@ -37,6 +32,8 @@ export interface ReadAttempt {
   readonly targets: ReadTargets
   /** How many leading bytes of the record were fetched, or 0 for all. */
   readonly headerBytes: number
+  /** Decides whether the newest record counts, or what it takes to find out. `now` is in ms since the epoch. */
+  judge(record: StoredRecord, markers: readonly string[], now: number, isFinal: boolean): Verdict | NextStep
 }
 
 export type NextStep =
@@ -46,15 +43,6 @@ export type NextStep =
   | { readonly kind: 'retry-with-longer-header' }
   | { readonly kind: 'retry-with-tags'; readonly tags: readonly string[] }
   | { readonly kind: 'reject'; readonly error: CacheError }
-
-export function isReplicated({ replicas, request }: ReadAttempt): boolean {
-  return replicas.all.length > 1 && request.from === undefined
-}
-
-/** Whether this is a read of several replicas, in a namespace for data that can't be reloaded. */
-export function isOriginal({ request, call, targets }: ReadAttempt): boolean {
-  return targets.owners.length > 1 && (call.isOriginal || isFlagged(request.space, targets.responses))
-}
 
 /** Evaluates responses of which none has a record. */
 export function evaluateAbsence(read: ReadAttempt): RedisLookup | NextStep {
@@ -74,7 +62,6 @@ export function evaluateAbsence(read: ReadAttempt): RedisLookup | NextStep {
  * @param isFinal - Whether there are no more replicas to ask.
  */
 export function evaluateRecord(read: ReadAttempt, newest: ReplicaResponse, isFinal: boolean): RedisLookup | NextStep {
-  if (!isFinal && isReplicated(read) && mayHaveMissedWrites(read) && canAskAll(read)) return { kind: 'ask-all' }
   const { key } = read.request
   const bytes = newest.record!
   const isTruncated = read.headerBytes > 0 && bytes.length >= read.headerBytes
@@ -90,25 +77,6 @@ export function evaluateRecord(read: ReadAttempt, newest: ReplicaResponse, isFin
   if (record === undefined) return { kind: 'retry-with-longer-header' }
   read.replicas.time.observe(record.version)
   return validate(read, record, isFinal)
-}
-
-function canAskAll({ request, call, targets }: ReadAttempt): boolean {
-  return !targets.needsAll && request.from === undefined && targets.responses.length < call.quorums.replicationFactor
-}
-
-/** Whether the notes leave it open that the servers which responded have missed other clients' writes. */
-function mayHaveMissedWrites({ replicas: { notes }, call: { quorums }, targets }: ReadAttempt): boolean {
-  const isMajority = isStrictMajority(quorums)
-  // A replica that hasn't been polled recently may know that the responding server missed writes. A strict majority has
-  // read the notes of all its servers. A replica that has responded doesn't count, because its response already
-  // includes the writes that it knows about, and its poll may only be stuck behind that response.
-  const mayKnowMore = (owner: Replica): boolean => !targets.hasResponded(owner) && notes.areMissingFrom(owner)
-  if (!isMajority && targets.owners.some(mayKnowMore)) return true
-  if (notes.standing.length === 0) return false
-  // Even a strict quorum needs a response from a server that hasn't missed writes, because an increment can succeed
-  // after reaching only one server.
-  const reliable = targets.responses.filter(({ server }) => !notes.names(server))
-  return reliable.length < (isMajority ? 1 : quorums.read)
 }
 
 /** Rejects a record in format 1, which only `mtaio migrate` can read. */
@@ -136,12 +104,9 @@ function validate(read: ReadAttempt, record: StoredRecord, isFinal: boolean): Re
   for (const response of targets.responses)
     if (isIncomplete(response, record, markers)) return { kind: 'fetch-markers', record, markers }
   const now = replicas.time.now()
-  const verdict = judge(read, record, markers, now)
+  const verdict = read.judge(record, markers, now, isFinal)
+  if ('kind' in verdict) return verdict
   const { state } = verdict
-  if (needsOtherReplicas(read, record, verdict) && !isFinal && canAskAll(read)) return { kind: 'ask-all' }
-  // A gap says that another replica has a newer record.
-  const isDoubtful = state === 'unvouched' || isGap(record.bytes)
-  if (isDoubtful && request.mustConfirm && targets.silentOwners.length > 0) return { kind: 'await-silent-replicas' }
   if (state === 'unknown' && request.mustKnow) return onUnreachableMarker(read, record)
   const found = new RedisLookup(state, record.version, record, targets.responses, now)
   found.by = verdict.by
@@ -149,9 +114,6 @@ function validate(read: ReadAttempt, record: StoredRecord, isFinal: boolean): Re
   found.isPossiblyStale = verdict.isPossiblyStale === true
   found.needsAllCopies = verdict.needsAllCopies === true
   if (state === 'live' || state === 'stale') found.entry = record
-  // A miss would log the visitor out, although the session may come back.
-  if (request.mustConfirm && isUndecided(replicas.notes, found, targets.owners))
-    return { kind: 'reject', error: undecidedError() }
   return found
 }
 
@@ -166,26 +128,6 @@ export function isIncomplete(response: ReplicaResponse, record: StoredRecord, ma
   return findLostMarker(response.record!, markers, response) !== undefined
 }
 
-function judge(read: ReadAttempt, record: StoredRecord, markers: readonly string[], now: number): Verdict {
-  const { key, mustConfirm } = read.request
-  const { responses, owners } = read.targets
-  if (!isReplicated(read)) return classifyRecord(key, record, markers, responses, now)
-  const needsWitness = mustConfirm === true && read.targets.silentOwners.length > 0
-  const evidence = { key, record, markers, responses, owners, isOriginal: isOriginal(read), needsWitness }
-  return judgeRecord(read.replicas, evidence, now)
-}
-
-function needsOtherReplicas(read: ReadAttempt, record: StoredRecord, verdict: Verdict): boolean {
-  if (verdict.hasLostMarker || verdict.isPossiblyStale) return true
-  // The restart check works through stamps, which aren't compared for a tombstone or an invalidated record. If a server
-  // has loaded one from its snapshot, another replica may have a newer value.
-  return (record.isTombstone || verdict.state === 'invalidated') && isReplicated(read) && mayBeFromSnapshot(read)
-}
-
-function mayBeFromSnapshot({ replicas, targets }: ReadAttempt): boolean {
-  return targets.responses.some(({ server }) => replicas.notes.mayAwaitResync(server))
-}
-
 function onUnreachableMarker({ replicas, request, call, targets }: ReadAttempt, { tags }: StoredRecord): NextStep {
   const { server, fetched } = targets.responses.find(({ fetched }) => fetched.failure)!
   // The shard that failed may only track a tag that the record no longer has. Retry only with enough time for a
@@ -195,10 +137,4 @@ function onUnreachableMarker({ replicas, request, call, targets }: ReadAttempt, 
   // Mark a new error as not applied, because the same one may also have failed a write that was sent.
   const error = allServersFailedError(replicas, new Map([[server.id, fetched.failure!]]))
   return { kind: 'reject', error: markRefused(error) }
-}
-
-function undecidedError(): CacheError {
-  return unconfirmedError(
-    "this key's replicas have restarted or have yet to receive writes that they missed, so none can confirm the entry; retry when they have recovered, and free some memory if one is full",
-  )
 }

@@ -6,7 +6,8 @@ import type { RedisLookup } from '../../per-server/redis-lookup.js'
 import type { Replica } from '../../per-server/replica.js'
 import type { Copies } from '../../servers/requests.js'
 import type { ReplicaSet } from '../replica-set.js'
-import { askingAll, readRecord } from './quorum-read.js'
+import { askingAll } from './all-replicas.js'
+import { readRecord } from './read-record.js'
 import type { ReadRequest } from './read-request.js'
 
 export async function inspect(

@@ -9,7 +9,8 @@ import type { RedisLookup } from '../../per-server/redis-lookup.js'
 import type { OnMiss } from '../../servers/requests.js'
 import type { ReplicaSet } from '../replica-set.js'
 import { confirmAbsence } from './absence.js'
-import { askingAll, readRecord, startRead } from './quorum-read.js'
+import { askingAll } from './all-replicas.js'
+import { readRecord, startRead } from './read-record.js'
 import type { ReadRequest } from './read-request.js'
 
 export const HEADER_ONLY: ReadOptions = { withValue: false, purpose: 'look' }

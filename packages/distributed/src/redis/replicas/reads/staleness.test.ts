@@ -6,7 +6,7 @@ import { DELETION, encodeRecord, STAMPS_AT } from '../../format/envelope.js'
 import { KeySpace } from '../../format/keys.js'
 import { encodeMarker } from '../../format/marker.js'
 import { instantOf, makeVersion, NO_VERSION, putWord, successorOf, type Version } from '../../format/version.js'
-import { readAllReplicas } from './quorum-read.js'
+import { readAllReplicas } from './all-replicas.js'
 
 const HOUR = 3_600_000
 const space = new KeySpace('c')

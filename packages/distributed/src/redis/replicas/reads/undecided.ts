@@ -1,6 +1,8 @@
+import type { CacheError } from '@mtaio/exceptions'
 import { isGap, isTombstone } from '../../format/envelope.js'
 import type { RedisLookup } from '../../per-server/redis-lookup.js'
 import type { Replica } from '../../per-server/replica.js'
+import { unconfirmedError } from '../failures.js'
 import type { NotePoller } from '../missed-write-notes/note-poller.js'
 
 /**
@@ -16,4 +18,10 @@ export function isUndecided(notes: NotePoller, found: RedisLookup, owners: reado
     if (isTombstone(record)) return isGap(record) || notes.mayLackEntries(owner)
     return !notes.hasLostChanges(owner)
   })
+}
+
+export function undecidedError(): CacheError {
+  return unconfirmedError(
+    "this key's replicas have restarted or have yet to receive writes that they missed, so none can confirm the entry; retry when they have recovered, and free some memory if one is full",
+  )
 }
