@@ -33,6 +33,10 @@ export function startRead(
   startAttempt({ replicas, call, resolve, reject, startAttempt }, request, NO_PROGRESS)
 }
 
+/**
+ * An attempt keeps its class if a server is added meanwhile. That's safe, because the read began before any client
+ * could write to the new server.
+ */
 function startAttempt(job: ReadJob, request: ReadRequest, progress: Progress): void {
   const Attempt = job.replicas.all.length === 1 ? QuorumRead : ReplicatedRead
   new Attempt(job, request, progress).start()
