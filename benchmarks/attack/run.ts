@@ -2,8 +2,7 @@
  * `npm run bench -- attack` measures how much deliberately colliding keys (hash flooding) slow down the cache, compared
  * with a `Map`. Times are relative to ordinary keys, and the run fails if one exceeds `BOUND`.
  *
- * It runs on the current Node.js and on two versions whose `Map` can be flooded with numeric strings. Pass
- * `--node VERSION` to run on only that version.
+ * Pass `--node VERSION` to run it on another Node.js version, or on several, separated by commas.
  */
 import { spawnSync } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
@@ -103,7 +102,7 @@ async function attack(): Promise<void> {
 }
 
 const { values: options } = parseArgs({
-  options: { node: { type: 'string', default: '20,22.12.0,24.0.0' }, here: { type: 'boolean' } },
+  options: { node: { type: 'string', default: process.execPath }, here: { type: 'boolean' } },
 })
 if (options.here) await attack()
 else {

@@ -21,9 +21,9 @@ function chosen(all: readonly string[], list: string | undefined, what: string):
   return all.filter((name) => names.includes(name))
 }
 
-/** Returns a package's installed version, looking in `peers/`, then in `benchmarks/`, and then in the workspace root. */
+/** Returns a package's installed version, looking in `benchmarks/`, and then in the workspace root. */
 async function versionOf(name: string): Promise<string> {
-  for (const root of ['../../behaviour/peers/', '../../', '../../../']) {
+  for (const root of ['../../', '../../../']) {
     const manifest = new URL(`${root}node_modules/${name}/package.json`, import.meta.url)
     const text = await readFile(manifest, 'utf8').catch(() => undefined)
     if (text !== undefined) return (JSON.parse(text) as { version: string }).version

@@ -52,7 +52,7 @@ saveResult(
   { events },
   {
     isComplete: hasDefaultOptions(),
-    packages: ['express', 'pg', 'ioredis', 'connect-redis', 'bentocache'],
+    packages: ['express', 'pg', 'ioredis', 'connect-redis-8', 'bentocache'],
     versions: { PostgreSQL: version },
   },
 )

@@ -3,7 +3,6 @@
  * library supports TTLs. Each library is imported only by the process that measures it.
  */
 import type { Keyv } from 'keyv'
-import type { Keyv as Keyv6 } from 'keyv-6'
 import { DEFAULT_WORKLOAD } from './workload.js'
 
 export interface Value {
@@ -200,7 +199,7 @@ export const CONTENDERS: Readonly<Record<string, Contender>> = {
     note: 'over Keyv over quick-lru, no serialization, without `tags`',
     async load() {
       const { Cacheable } = await import('cacheable')
-      const openKeyv = await loadKeyv6()
+      const openKeyv = await loadKeyv()
       const open = (maxSize: number) => new Cacheable({ primary: openKeyv(maxSize), ttl: TTL_MS })
       return {
         async: open,
@@ -213,21 +212,9 @@ export const CONTENDERS: Readonly<Record<string, Contender>> = {
   },
 }
 
-/** Returns a function that opens a size-limited Keyv store, which skips serialization and key prefixes for speed. */
-async function loadKeyv(): Promise<(maxSize: number) => Keyv> {
+/** Returns a function that opens a size-limited Keyv store, which skips serialization for speed. */
+export async function loadKeyv(): Promise<(maxSize: number) => Keyv> {
   const { Keyv } = await import('keyv')
-  const { default: QuickLRU } = await import('quick-lru')
-  return (maxSize) => {
-    const keyv = new Keyv({ store: new QuickLRU({ maxSize }), ttl: TTL_MS, useKeyPrefix: false })
-    keyv.serialize = undefined
-    keyv.deserialize = undefined
-    return keyv
-  }
-}
-
-/** Like `loadKeyv`, for cacheable, which needs Keyv 6. */
-export async function loadKeyv6(): Promise<(maxSize: number) => Keyv6> {
-  const { Keyv } = await import('keyv-6')
   const { default: QuickLRU } = await import('quick-lru')
   return (maxSize) => new Keyv({ store: new QuickLRU({ maxSize }), ttl: TTL_MS, serialization: false })
 }

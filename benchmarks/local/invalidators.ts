@@ -1,6 +1,6 @@
 /** The libraries that `local/pauses` compares, and the invalidations that it times. */
 import { setImmediate as nextIteration } from 'node:timers/promises'
-import { loadKeyv6, type Value } from './contenders.js'
+import { loadKeyv, type Value } from './contenders.js'
 import { preparedKeys } from './workload.js'
 
 const VALUE: Value = { id: 1 }
@@ -121,7 +121,7 @@ export const INVALIDATORS: Readonly<Record<string, Invalidator>> = {
     isLazy: true,
     async load() {
       const { Cacheable } = await import('cacheable')
-      const openKeyv = await loadKeyv6()
+      const openKeyv = await loadKeyv()
       return (maxSize) => {
         // cacheable stores each key's tags as another entry.
         const cache = new Cacheable({ primary: openKeyv(3 * maxSize), tags: true })

@@ -35,8 +35,8 @@ export interface SaveOptions {
 }
 
 const FOLDER = new URL('../../', import.meta.url)
-/** Next to the server's version, the package name `redis` would look like a second server. */
-const PACKAGE_TITLES: Readonly<Record<string, string>> = { redis: 'node-redis' }
+/** Next to the server's version, `redis` would look like a second server. An alias appears under its package's name. */
+const PACKAGE_TITLES: Readonly<Record<string, string>> = { redis: 'node-redis', 'connect-redis-8': 'connect-redis' }
 const loadAtStart = loadavg()[0]
 
 export function saveResult<R extends object>(name: string, result: R, options: SaveOptions): Saved<R> {

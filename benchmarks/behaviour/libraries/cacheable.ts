@@ -1,22 +1,12 @@
-import { createRequire } from 'node:module'
+import KeyvRedis, { createKeyvNonBlocking } from '@keyv/redis'
 import { Cacheable } from 'cacheable'
-import type { Keyv, KeyvStorageAdapter } from 'keyv-6'
 import type { Library, Memoized, Subject } from '../library.js'
 import { withLoaderTimeout } from './loader-timeout.js'
-
-interface RedisAdapter {
-  default: new (url: string) => KeyvStorageAdapter
-  createKeyvNonBlocking(url: string): Keyv
-}
-
-/** The path is relative to `dist/behaviour/libraries`. */
-const requirePeer = createRequire(new URL('../../../behaviour/peers/package.json', import.meta.url))
-const { default: KeyvRedis, createKeyvNonBlocking }: RedisAdapter = requirePeer('@keyv/redis')
 
 export const libraries: Library[] = [
   {
     name: 'cacheable',
-    packages: ['cacheable', 'keyv-6'],
+    packages: ['cacheable', 'keyv'],
     unit: 'ms',
     ttl: 'set',
     open: ({ ttl }) => subjectOf(new Cacheable(ttl === undefined ? {} : { ttl })),

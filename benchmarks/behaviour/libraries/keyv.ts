@@ -1,16 +1,6 @@
-import { createRequire } from 'node:module'
+import KeyvRedis from '@keyv/redis'
+import { Keyv } from 'keyv'
 import type { Library, Subject } from '../library.js'
-
-/** The methods of Keyv 6 that the probes use. Its own types aren't installed with the workspace. */
-interface Keyv extends Required<Pick<Subject, 'get' | 'set' | 'delete' | 'clear' | 'has'>> {
-  iterator(): AsyncIterable<[key: string, value: unknown]>
-  on(event: 'error', listener: () => void): unknown
-}
-
-/** The path is relative to `dist/behaviour/libraries`. */
-const requirePeer = createRequire(new URL('../../../behaviour/peers/package.json', import.meta.url))
-const { Keyv }: { Keyv: new (storeOrOptions: object) => Keyv } = requirePeer('keyv')
-const { default: KeyvRedis }: { default: new (url: string) => object } = requirePeer('@keyv/redis')
 
 export const libraries: Library[] = [
   {

@@ -8,7 +8,7 @@
  * - A changed product is deleted twice, in case an in-flight load has stored the stale row.
  */
 // This stays at version 8, because later versions don't accept an ioredis client.
-import { RedisStore as RedisSessionStore } from 'connect-redis'
+import { RedisStore as RedisSessionStore } from 'connect-redis-8'
 import { Redis } from 'ioredis'
 import { RedisStore as RedisRateLimitStore, type RedisReply } from 'rate-limit-redis'
 import type { Connection, Product, Review } from '../database.js'
