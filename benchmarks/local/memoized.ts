@@ -16,7 +16,7 @@ import { rounded } from './results.js'
 
 const HELP = `npm run bench -- local/memoized [options]
   --quick      one round; does not replace the stored results
-  --node 22    uses another Node.js version, and does not replace them either
+  --node 26    uses another Node.js version, and does not replace them either
 `
 const ROUNDS = 7
 const MS_PER_CELL = 200

@@ -73,12 +73,12 @@ describe("the README's speed table", () => {
       'vs. BentoCache',
       'vs. async-cache-dedupe',
       'vs. cacheable',
-      'vs. plain cache',
+      'vs. baseline',
     ])
     expect(rows[title]).toEqual(['0.80× / 3.0×', '0.40× / 1.5×', '0.20× / 0.75×', '0.16× / 0.30×'])
   })
 
-  it('marks a lead over the plain cache if only the slower client won in a process', () => {
+  it('marks a lead over the baseline if only the slower client won in a process', () => {
     const speeds: Record<string, number[]> = { mtaio: [3, 3, 3], 'node-redis': [2, 2, 2], ioredis: [1, 1, 4] }
     const rows = rowsOf(serverCells((label) => speeds[label] ?? EVEN))
     expect(rows['Redis hit']).toEqual(['3.0× / 3.0×', '3.0× / 3.0×', '3.0× / 3.0×', '1.5×† / 1.5×†'])

@@ -15,7 +15,7 @@ import type { Stored } from './stored.js'
 /** mtaio's speed relative to an alternative: the median, and the result that's worst for mtaio. */
 type Comparison = Pick<Spread, 'median' | 'min'>
 
-/** The alternatives in each column. The last column is the plain cache, which has no tags. */
+/** The alternatives in each column. The last column is the baseline, which has no tags. */
 const IN_MEMORY_COLUMNS: readonly string[] = [...WITH_TAGS, REFERENCE]
 const REDIS_COLUMNS: readonly (readonly string[])[] = [...WITH_TAGS.map((peer) => [peer]), PLAIN_CLIENTS]
 /** The highest ratio below 1 that two digits can show. */
@@ -35,7 +35,7 @@ export function speedSummary({ local, memoized, redis }: Pick<Stored, 'local' | 
     ['Redis write with two tags', ...redisCalls(server, 'tagged-set')],
   ]
   const title = nodeTitle(local.node, memoized.node, redis.environment.versions.Node)
-  return textTable([`Operation (${title})`, ...[...WITH_TAGS, 'plain cache'].map((peer) => `vs. ${peer}`)], rows)
+  return textTable([`Operation (${title})`, ...[...WITH_TAGS, 'baseline'].map((peer) => `vs. ${peer}`)], rows)
 }
 
 /** Formats a ratio. A lead that's within the noise gets a dagger, and a loss is never rounded up to 1. */

@@ -1,5 +1,5 @@
 /** Reads the stored benchmark results that appear in the docs. */
-import { existsSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import type { DrillResults } from '../drill/results.js'
 import type { FailoverResults } from '../failover/results.js'
 import type { FaultResults } from '../faults/results.js'
@@ -35,7 +35,7 @@ export function readStored(root: URL) {
     estimates: read<Saved<EstimateResults>>('memory-estimate'),
     file: read<Saved<FileResults>>('file'),
     redis: read<Saved<CompleteRedisResults>>('redis'),
-    ...(existsSync(fileOf('wide')) && { wide: read<Saved<WideResults>>('wide') }),
+    wide: read<Saved<WideResults>>('wide'),
     tags: read<Saved<TagResults>>('tags'),
     postgres: read<Saved<PostgresResults>>('postgres'),
     writers: read<Saved<StatementCpu>>('postgres/writers'),
