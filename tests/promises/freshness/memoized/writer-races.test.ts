@@ -1,5 +1,5 @@
 /** Writers and memoized functions in two processes. */
-import { type Cache, TTLCache } from '@mtaio/core'
+import { aroundTransaction, type Cache, TTLCache, verifyHits } from '@mtaio/core'
 import { cacheEvict, cachePut, entryOf, invalidateAll, memoize } from '@mtaio/decorators'
 import { describe, expect, it } from 'vitest'
 import { inScenario, ONE_SERVER, REDIS_CLUSTER, TWO_REPLICAS } from '#kit/simulated/scenario.js'
@@ -105,6 +105,34 @@ describe.each([{ name: 'a TTLCache', on: inOneProcess }, ...SHARED])('on $name',
       for (let call = 0; call < 4; call++) await list(1)
       expect(find.getStats()).toEqual({ hits: 1, misses: 4, hitRate: 0.2, loads: 2, loadFailures: 1 })
       expect(list.getStats()).toEqual({ hits: 3, misses: 1, hitRate: 0.75, loads: 1, loadFailures: 0 })
+    }))
+
+  it("counts a call in a database transaction as a load but not a miss, like the cache's statistics", () =>
+    on(async (cache) => {
+      const find = memoize(cache, async (id: string) => id, { namespace: 'find' })
+      await find('7')
+      await find('7')
+      await aroundTransaction(cache, () => Promise.all([find('7'), find('8')]))
+      const counts = { hits: 1, misses: 1, loads: 3 }
+      expect([find.getStats(), cache.getStats()]).toMatchObject([counts, counts])
+    }))
+
+  it("doesn't count the calls that verifyHits makes to check a parent entry", () =>
+    on(async (cache) => {
+      const checked = Promise.withResolvers<void>()
+      const find = memoize(cache, async (id: string) => id, { namespace: 'find' })
+      let renders = 0
+      const render = async () => {
+        const row = await find('7')
+        if (++renders === 2) checked.resolve()
+        return row
+      }
+      await cache.getOrSet('page', render)
+      const stop = verifyHits(cache, { share: 1 })
+      await cache.getOrSet('page', render)
+      await checked.promise
+      stop()
+      expect(find.getStats()).toMatchObject({ hits: 0, misses: 1, loads: 1 })
     }))
 })
 
