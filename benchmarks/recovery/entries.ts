@@ -40,11 +40,9 @@ export function fill(nodes: string[], contents: Contents, isFlooded: boolean): P
   })
 }
 
-/**
- * Reads one server with a new client, and counts the intact bystanders and the entries that should have been deleted.
- */
-export function countLeft(node: string, contents: Contents): Promise<{ bystanders: number; undeleted: number }> {
-  return withClient([node], async (cache) => {
+/** Uses a new client to count the intact bystanders and the entries that should have been deleted. */
+export function countLeft(nodes: string[], contents: Contents): Promise<{ bystanders: number; undeleted: number }> {
+  return withClient(nodes, async (cache) => {
     const left = { bystanders: 0, undeleted: 0 }
     for (const ids of batchesOf(contents.entries)) {
       const found = await cache.getMany(ids.map(bystanderKey))
@@ -71,7 +69,7 @@ function bystanderValue(id: number, { values }: Contents): string {
 
 async function withClient<R>(nodes: string[], use: (cache: DistributedCache<string>) => Promise<R>): Promise<R> {
   const cache = new DistributedCache<string>({ nodes, defaultTtl: '1d', operationTimeout: 30 })
-  // A client that's configured with only one of the two servers emits an error about the mismatch.
+  // The final count runs with the second server stopped, which the client reports.
   cache.on('error', () => undefined)
   try {
     return await use(cache)
