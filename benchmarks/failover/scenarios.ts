@@ -42,7 +42,7 @@ export const SCENARIOS = {
   'sentinel-failover': { title: 'Sentinel: planned failover', isLossless: true, start: () => onSentinels(failOver) },
   'sentinel-failover-ioredis': {
     title: 'the same through ioredis',
-    isLossless: false,
+    isLossless: true,
     start: () => onSentinels(failOver, { throughIoredis: true }),
   },
   'sentinel-crash': {
