@@ -84,6 +84,20 @@ export const ADAPTER_CASES: Record<string, StoredCase> = {
     },
     expected: [SESSION, ['session-id']],
   },
+  'express-session, after a logout that deletes a field': {
+    async write(cache, load) {
+      const store = new (await load('@mtaio/core/express-session')).SessionStore(cache)
+      await promisify(store.set).call(store, 'session-id', SESSION)
+      const session = await promisify(store.get).call(store, 'session-id')
+      delete session.user
+      await promisify(store.set).call(store, 'session-id', session)
+    },
+    async read(cache, load) {
+      const store = new (await load('@mtaio/core/express-session')).SessionStore(cache)
+      return await promisify(store.get).call(store, 'session-id')
+    },
+    expected: { cookie: SESSION.cookie },
+  },
   'express-rate-limit': {
     async write(cache, load) {
       const store = await rateLimitStore(cache, load)
