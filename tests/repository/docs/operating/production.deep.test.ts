@@ -33,20 +33,22 @@ function snippetWith(text: string, own: readonly (readonly [string, string])[]):
 }
 
 describe.runIf(requireRedis())('docs/production.md', () => {
-  it('the TLS example connects to servers that require certificates and passwords', async () => {
+  it.each([
+    ['one server', 1, 'narrow'],
+    ['standalone replicas', 2, 'replicated'],
+  ])('the TLS example connects to %s with a certificate and a password', async (_name, length, user) => {
     const certificate = makeCertificate()
-    const servers = await Promise.all([startSecureServer(certificate), startSecureServer(certificate)])
+    const servers = await Promise.all(Array.from({ length }, () => startSecureServer(certificate)))
     closers.push(...servers.map((server) => () => server.stop()))
     const folder = mkdtempSync(join(tmpdir(), 'mtaio-production-'))
     closers.push(() => rmSync(folder, { recursive: true, force: true }))
-    const users = servers.map((server) => server.user('replicated'))
+    const users = servers.map((server) => server.user(user))
     const { ca, cert, key } = users[0]!.tls
     for (const [name, text] of Object.entries({ 'ca.pem': ca, 'app.pem': cert, 'app.key': key })) {
       writeFileSync(join(folder, name), `${text}`)
     }
     const snippet = snippetWith('rediss://', [
-      ['rediss://app:p%40ss@cache-1:6379', users[0]!.url],
-      ['rediss://app:p%40ss@cache-2:6379', users[1]!.url],
+      ["'rediss://app:p%40ss@cache:6379'", JSON.stringify(users.map(({ url }) => url))],
       ["'ca.pem'", JSON.stringify(join(folder, 'ca.pem'))],
       ["'app.pem'", JSON.stringify(join(folder, 'app.pem'))],
       ["'app.key'", JSON.stringify(join(folder, 'app.key'))],
