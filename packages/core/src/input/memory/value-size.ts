@@ -32,6 +32,8 @@ class Walk implements Measurement {
   readonly skipsInternals: boolean
   readonly countedText = new Set<string>()
   readonly #countedShapes = new Set<string>()
+  /** The latest shape that starts with each name. */
+  readonly #latestShapes = new Map<string | undefined, readonly string[]>()
   /** The objects found so far, and how many each one stands for: 1, unless a sample skipped others like it. */
   readonly #found = new Map<object, number>()
   /** The number of children read since the walk last reached an object for the second time. */
@@ -45,7 +47,12 @@ class Walk implements Measurement {
     this.skipsInternals = skipsInternals
   }
 
-  paysFor(shape: string, bytes: number): boolean {
+  paysFor(names: readonly string[], bytes: number): boolean {
+    // The rows of a list repeat their shapes, and comparing names is much faster than joining them.
+    const latest = this.#latestShapes.get(names[0])
+    if (latest?.length === names.length && latest.every((name, at) => name === names[at])) return false
+    this.#latestShapes.set(names[0], names)
+    const shape = names.join()
     if (this.#countedShapes.has(shape)) return false
     this.#countedShapes.add(shape)
     return this.shapes.isPaidBy(this.key, shape, bytes)
