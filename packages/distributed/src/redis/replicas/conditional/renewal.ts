@@ -16,7 +16,8 @@ export async function renew(
     replicas.deps.quorums.replicationFactor > 1
       ? replicatedRenewalOf(found.version, found.entry!.expiresAt, expiresAt)
       : successorOf(found.version, replicas.deps.random(), 'renewal')
-  const { kind, isPartial } = await replicate(replicas, { kind: 'change', space, name, version, make }, call)
+  const request = { kind: 'change', space, name, version, make, isRenewal: true } as const
+  const { kind, isPartial } = await replicate(replicas, request, call)
   if (kind !== 'stored' || !isPartial) return kind === 'stored'
   // Only the new header was sent, and some replica lacks the record that it belongs to. Trigger read repair to copy the
   // whole record there.

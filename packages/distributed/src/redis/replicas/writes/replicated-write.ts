@@ -4,6 +4,7 @@
  * - A replica is down or slow. This client queues the missed write for it in memory (hinted handoff). Before the call
  *   completes, it also leaves a *note* on the other servers, which tells all clients that the replica is behind
  *   (`acknowledgement.ts`). If the note can't be stored, the call rejects, although the write may take effect.
+ * - A renewal only reaches replicas that lack the record. Nothing is queued then, because the others have the only copies.
  * - Only a replica beyond the quorum rejects a removal, which is then retried all the same.
  * - A majority stores a `set` or deletion, while the first replica may accept a forced load's result that outranks it
  *   (`ticket-check.ts`).
@@ -13,7 +14,9 @@ import { isTombstone } from '../../format/envelope.js'
 import { compareVersions, timeOf } from '../../format/version.js'
 import { isStrictMajority } from '../../per-server/quorums.js'
 import { preferUp, type Replica } from '../../per-server/replica.js'
+import type { WriteOutcome } from '../../per-server/write.js'
 import { isTransient, isWriteRefusal } from '../../transport/errors.js'
+import { allServersFailedError } from '../failures.js'
 import { chooseDiscardMode, queueMissedWrite } from '../repair/queue-missed-write.js'
 import { beforeAcknowledging } from './acknowledgement.js'
 import { isLastAttempt, isRemoval, overtake, retryWith } from './conflicts.js'
@@ -22,6 +25,8 @@ import { TicketCheck } from './ticket-check.js'
 
 export class ReplicatedWrite extends QuorumWrite {
   #ticketCheck: TicketCheck | undefined
+  /** How many of the replicas that count as having stored the write had no record to change. */
+  #missing = 0
 
   protected override send(): void {
     this.replicas.notes.refresh()
@@ -29,17 +34,30 @@ export class ReplicatedWrite extends QuorumWrite {
     if (this.#needsTicketCheck && this.#isFirstReplicaBehind) this.#tickets.ask(this.targets.pending)
   }
 
+  override onOutcome(replica: Replica, outcome: WriteOutcome): void {
+    if (outcome.kind === 'missing') this.#missing++
+    super.onOutcome(replica, outcome)
+  }
+
   override onWriteError(replica: Replica, error: CacheError, mayHaveRun: boolean): void {
     const isLate = this.isSettled
     super.onWriteError(replica, error, mayHaveRun)
-    if (isLate) this.#queueFor(replica, error)
+    if (isLate && !this.#hasRenewedNothing) this.#queueFor(replica, error)
+  }
+
+  /**
+   * Whether this is a renewal that hasn't found its record on any replica. A queued write discards a replica's record,
+   * and copies the new one from the others, so it would lose the entry.
+   */
+  get #hasRenewedNothing(): boolean {
+    return this.request.isRenewal === true && this.#missing === this.targets.stored.length
   }
 
   // Without a quorum
 
   protected override fail(): void {
     super.fail()
-    if (this.targets.stored.length > 0) this.#spreadPartialWrite()
+    if (this.targets.stored.length > 0 && !this.#hasRenewedNothing) this.#spreadPartialWrite()
   }
 
   /**
@@ -57,9 +75,19 @@ export class ReplicatedWrite extends QuorumWrite {
   // With enough replicas
 
   protected override onQuorum(): void {
+    if (this.#hasRenewedNothing) return this.#awaitRecord()
     const waiting = this.#coverLackingReplicas()
     if (waiting === undefined) this.end('stored')
     else waiting.then(() => this.#acknowledge(), this.job.reject)
+  }
+
+  /** Waits for a replica that has the record to renew. If none has it, `renewal.ts` gets a partial result. */
+  #awaitRecord(): void {
+    const { pending, errors } = this.targets
+    const answers = this.targets.answersOf(pending.filter((replica) => replica.isUp))
+    if (answers.size > 0) void Promise.race(answers.values()).then(() => this.onQuorum())
+    else if (errors.size === 0) this.end('stored')
+    else this.job.reject(allServersFailedError(this.replicas, errors))
   }
 
   /** Queues the write for the replicas that lack it, and tells other clients. Returns a promise if the call must wait. */
