@@ -1,6 +1,6 @@
 /** A renewal carries no value, so it must never cost an entry its only copies. */
 import { describe, expect, it } from 'vitest'
-import { type Layout, MAJORITY, onStandalone } from '#kit/simulated/standalone.js'
+import { type Layout, MAJORITY, onStandalone, recordOn } from '#kit/simulated/standalone.js'
 import { sessionsOf } from './logins.js'
 
 const LAYOUTS: Record<string, Layout> = {
@@ -42,3 +42,13 @@ describe.each(Object.entries(LAYOUTS))('on %s', (_, layout) => {
     }),
   )
 })
+
+it('a failed renewal still copies the entry to the replica that lacks it', () =>
+  onStandalone({ servers: 2 }, async ({ testbed, cache, first, second }) => {
+    second.engine.execute(['DEL', 'mtaio:key'])
+    first.refusal = 'MISCONF'
+    await expect(cache.touch('key', '2d')).rejects.toThrow('MISCONF')
+    await testbed.sleep(3000)
+    expect([recordOn(first), recordOn(second)]).toEqual(['old', 'old'])
+    first.refusal = undefined
+  }))

@@ -17,7 +17,7 @@ import { preferUp, type Replica } from '../../per-server/replica.js'
 import type { WriteOutcome } from '../../per-server/write.js'
 import { isTransient, isWriteRefusal } from '../../transport/errors.js'
 import { allServersFailedError } from '../failures.js'
-import { chooseDiscardMode, queueMissedWrite } from '../repair/queue-missed-write.js'
+import { chooseDiscardMode, queueMissedWrite, startReadRepair } from '../repair/queue-missed-write.js'
 import { beforeAcknowledging } from './acknowledgement.js'
 import { isLastAttempt, isRemoval, overtake, retryWith } from './conflicts.js'
 import { QuorumWrite } from './quorum-write.js'
@@ -87,7 +87,11 @@ export class ReplicatedWrite extends QuorumWrite {
     const answers = this.targets.answersOf(pending.filter((replica) => replica.isUp))
     if (answers.size > 0) void Promise.race(answers.values()).then(() => this.onQuorum())
     else if (errors.size === 0) this.end('stored')
-    else this.job.reject(allServersFailedError(this.replicas, errors))
+    else {
+      // The next renewal can succeed on the replicas that responded, once they have a copy.
+      startReadRepair(this.replicas, this.request.space, this.request.name)
+      this.job.reject(allServersFailedError(this.replicas, errors))
+    }
   }
 
   /** Queues the write for the replicas that lack it, and tells other clients. Returns a promise if the call must wait. */
