@@ -178,6 +178,18 @@ describe.runIf(requireRedis())('a new connection', () => {
     expect(await command(server, 'EXISTS', 'mtaio:one of many', 'mtaio:deleted')).toBe(1)
   })
 
+  it.each(['reset', 'forget'] as const)("doesn't make getOrSet reload once removed entries (%s)", async (drop) => {
+    const link = await FaultProxy.open((await startRedisServer()).port)
+    const cache = openCache([link], OPTIONS)
+    await remove(cache)
+    await store(cache, 'stored')
+    const connections = link.accepted
+    link[drop]()
+    const values = await Promise.all(KEYS.map((key) => cache.getOrSet(key, () => 'loaded', { tags: [key] })))
+    expect(values).toEqual(KEYS.map(() => 'stored'))
+    expect(link.accepted).toBeGreaterThan(connections)
+  })
+
   it.each([
     ['closes idle connections', 'old'],
     ['has a new password', 'new'],
