@@ -234,6 +234,8 @@ describe.runIf(requireRedis())('the short contract holds 10 ms away, on 100 Mbit
   })
   afterAll(() => link.close().then(() => server.stop()))
 
+  // `getOrSet` has 125 ms for its read here. If the machine stalls for most of that, the call bypasses the cache without
+  // counting a miss, so a case that waits for that miss times out.
   const cases = contractCases(() => ({ nodes: [[HOST, link.port]], operationTimeout: '500ms' }))
   for (const { name, run } of shortForm(cases)) it(name, run)
 })
