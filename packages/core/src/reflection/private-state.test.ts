@@ -41,6 +41,8 @@ it.each([
   ['constructor() { e = this, n = { value: {} }, t.set(e, n) }', 'possible'],
   ['a() { const e = this; return e.b } put(e) { this.b.set(e, 1) }', 'none'],
   ['get a() { return e(t, this) }', 'possible'],
+  ['static { String(this, "Filter") } a = 1', 'none'],
+  ['static{String(this,"Filter")}constructor(){e(this,"a")}', 'possible'],
 ])('classifies the likelihood of private state in %j as %s', (members, verdict) => {
   expect(verdictOn(members)).toBe(verdict)
 })
