@@ -17,7 +17,7 @@ const ALL_CASES = cacheContract({
 
 describe.each([
   { runtime: 'node@26', flags: [] },
-  { runtime: 'bun@1.4.5', flags: WITHOUT_PATHS },
+  { runtime: 'bun@1.5.0', flags: WITHOUT_PATHS },
   { runtime: 'deno@2.9.6', flags: ['run', '-A'] },
 ])('in $runtime', { timeout: 600_000 }, ({ runtime, flags }) => {
   const options = { cwd: NPX_FOLDER, encoding: 'utf8' } as const
@@ -44,6 +44,10 @@ describe.each([
 
   it('SqliteCache waits for a locked file, replaces a damaged one on clear(), and shrinks a large one', () => {
     expect(printedBy('sqlite.mjs')).toBe('1,FILE_DAMAGED,1,true\n')
+  })
+
+  it('memoized calls tell apart Temporal values that differ only in their calendar', () => {
+    expect(printedBy('temporal-keys.mjs')).toBe('iso8601 hebrew\n'.repeat(3))
   })
 
   it('the built @mtaio/core passes the cache contract tests', () => {
