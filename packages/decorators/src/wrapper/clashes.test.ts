@@ -118,6 +118,39 @@ describeConventions(({ run }) => {
     await expect(products.find(1)).rejects.toThrow(/both have the namespace/)
   })
 
+  it.each([
+    ['only the second has', { namespace: 'shop' }],
+    ['both have', shared],
+  ])('refuses functions whose names differ only in a number, if %s keyThis', async (_name, first) => {
+    for (const cache of [new TTLCache(), new TTLCache().namespace('tokens', { originals: true })]) {
+      const top10 = async () => 10
+      const top100 = async () => 100
+      const [ten, hundred] = [decorators.memoize(cache, top10, first), decorators.memoize(cache, top100, shared)]
+      expect(await ten()).toBe(10)
+      await expect(hundred()).rejects.toThrow(/top100\(\) and top10\(\) both have/)
+    }
+  })
+
+  it("refuses a numbered function that would get an earlier one's unlabeled result", async () => {
+    const cache = new TTLCache()
+    const top3 = async () => 3
+    const top5 = async () => 5
+    await decorators.memoize(cache, top3, { namespace: 'shop' })()
+    await expect(decorators.memoize(cache, top5, shared)()).rejects.toThrow(/both have the namespace/)
+  })
+
+  it.each([
+    ['Users', 'Users2'],
+    ['Users2', 'Users3'],
+    ['Users', 'Users$1'],
+    ['Top10', 'Top102'],
+    ['Top10', '_Top10'],
+  ])("accepts %s beside %s, which is a bundler's name for its copy", async (...names) => {
+    const cache = new TTLCache()
+    const copies = names.map((name) => service(name, cache))
+    for (const [at, copy] of copies.entries()) expect(await copy.find(1)).toBe(names[at])
+  })
+
   it('lets a reloaded class use its results', async () => {
     const cache = asShared(new TTLCache())
     await service('Users', cache).find(1)
