@@ -89,14 +89,14 @@ describe.each(shared)('a deploy that adds `tags`, %s', (_, open) => {
   })
 })
 
-it('a near cache that `get` has filled with the untagged result serves only the tagged one', () =>
+it.each([[[]], [['people']]])("a near cache doesn't serve a result with the earlier tags %j", (tags) =>
   inScenario(ONE_SERVER, async ({ testbed, other, newClient }) => {
-    const { row, query, untagged, withTags } = database()
-    await untagged(other)(7)
+    const { row, query } = database()
+    await memoize(other, query, { namespace: 'find', tags })(7)
     const current = newClient({ nearCache: true })
     await current.start()
     await testbed.sleep(100)
-    const find = withTags(current)
+    const find = memoize(current, query, { namespace: 'find', tags: [...tags, 'users'] })
     await current.get(find.keyOf(7))
     row.name = 'Grace'
     await current.deleteByTag('users')
@@ -108,7 +108,47 @@ it('a near cache that `get` has filled with the untagged result serves only the 
     current.resetStats()
     await find(7)
     expect([current.getStats().near?.hits, query.mock.calls.length]).toEqual([1, 2])
-  }))
+  }),
+)
+
+describe.each([...shared, ['in memory', async () => Array(2).fill(new TTLCache())] as const])(
+  'a deploy that adds a second tag, %s',
+  (_, open) => {
+    const version = (cache: Cache, query: (id: Id) => Promise<unknown>, tags: any, more = {}) =>
+      memoize(cache, query, { namespace: 'find', keyThis: null, tags, ...more })
+
+    it.each([
+      ['an array', ['users', 'people']],
+      ['a callback', (id: Id) => ['users', `user:${id}`, 'people']],
+    ])("reloads each result that the new tag couldn't reach, if `tags` is %s", async (_kind, tags) => {
+      const [old, current] = await open()
+      const { row, query } = database()
+      const earlier = version(old, query, ['users'])
+      for (const id of [7, 'ada']) await earlier(id)
+      row.name = 'Grace'
+      await current.deleteByTag('people')
+      const later = version(current, query, tags)
+      expect([await later(7), await later('ada')]).toEqual([{ name: 'Grace' }, { name: 'Grace' }])
+    })
+
+    it("doesn't serve such a result as a stale value", async () => {
+      const [old, current] = await open()
+      const earlier = version(old, database().query, ['users'], { staleIfError: '1h' })
+      await earlier(7)
+      await old.expire(earlier.keyOf(7))
+      const fail = vi.fn((_id: Id) => Promise.reject(new Error('down')))
+      await expect(version(current, fail, ['users', 'people'], { staleIfError: '1h' })(7)).rejects.toThrow('down')
+    })
+
+    it('loads once per version while both run, even if a tag is listed twice', async () => {
+      const [old, current] = await open()
+      const { query } = database()
+      const versions = [version(old, query, ['users']), version(current, query, ['users', 'people', 'users'])]
+      for (let round = 0; round < 10; round++) for (const find of versions) await find(7)
+      expect(query).toHaveBeenCalledTimes(2)
+    })
+  },
+)
 
 describe.each([7, 'ada'])('a deploy that adds `resultTags`, called with %o', (id) => {
   it('loads once per version while both run', () =>
