@@ -86,16 +86,18 @@ describe.each(Object.keys(POLICIES) as PolicyName[])('with the %s eviction polic
 
   it('follows the model after random operations', async () => {
     const step = fc.record({
-      call: fc.constantFrom('set', 'set', 'set', 'set', 'set', 'set', 'get', 'get', 'delete', 'commit', 'rare'),
-      space: fc.constantFrom('pages', 'pages', 'sessions', 'counters', 'counters'),
+      call: fc.constantFrom('set', 'set', 'set', 'set', 'add', 'add', 'get', 'get', 'delete', 'commit', 'rare'),
+      space: fc.constantFrom('pages', 'pages', 'sessions', 'counters', 'counters', 'claims'),
       key: fc.nat(29),
       weight: fc.nat(4),
+      ttl: fc.constantFrom(60, 60, 60, 60, 60, 300, 3600),
     })
     const limits = fc.record({ maxSize: fc.integer({ min: 4, max: 40 }), maxWeight: fc.integer({ min: 4, max: 60 }) })
     const property = fc.property(limits, fc.array(step, { minLength: 200, maxLength: 400 }), (first, steps) => {
       const model = new Model(evictionPolicy, first)
-      for (const { call, space, key, weight } of steps) {
-        if (call === 'set') model.set(space, `${key}`, weight)
+      for (const { call, space, key, weight, ttl } of steps) {
+        if (call === 'set' || call === 'add')
+          model.write(space === 'claims' ? 'add' : call, space, `${key}`, weight, ttl)
         else if (call === 'commit') model.commit(space, [`${key}`, `${key + 1}`], weight)
         else if (call !== 'rare') model[call](space, `${key}`)
         else if (weight === 0) model.clear(space)
@@ -107,7 +109,7 @@ describe.each(Object.keys(POLICIES) as PolicyName[])('with the %s eviction polic
   })
 })
 
-type Space = 'pages' | 'sessions' | 'counters'
+type Space = 'pages' | 'sessions' | 'counters' | 'claims'
 type Limits = { maxSize: number; maxWeight: number }
 type Entry = { space: Space; key: string; weight: number }
 
@@ -119,18 +121,27 @@ class Model {
   readonly #spaces: Record<Space, SyncCache<Entry>>
   #evicted: Entry[] = []
   #entries: Entry[] = []
+  /** Each namespace's longest TTL since it was last empty. An `add` counts as 0. */
+  readonly #ranks = new Map<Space, number>()
 
   constructor(
     evictionPolicy: PolicyName,
     private limits: Limits,
   ) {
     const onEvicted = (_key: string, entry: Entry) => void this.#evicted.push(entry)
-    this.#cache = new TTLCache<Entry>({ ...limits, evictionPolicy, onEvicted, evictionReasons: ['capacity'] })
+    this.#cache = new TTLCache<Entry>({
+      ...limits,
+      evictionPolicy,
+      onEvicted,
+      evictionReasons: ['capacity'],
+      clock: new ManualClock(),
+    })
     const { sync } = this.#cache
     this.#spaces = {
       pages: sync.namespace('pages'),
       sessions: sync.namespace('sessions', ORIGINALS),
       counters: sync.namespace('counters', ORIGINALS),
+      claims: sync.namespace('claims', ORIGINALS),
     }
   }
 
@@ -155,10 +166,12 @@ class Model {
     this.#checkEvictions([])
   }
 
-  set(space: Space, key: string, weight: number): void {
+  write(method: 'set' | 'add', space: Space, key: string, weight: number, ttl: number): void {
+    if (method === 'add') this.delete(space, key)
     const entry = { space, key, weight }
     const isUpdate = this.#take(space, key) !== undefined
-    this.#spaces[space].set(key, entry, { weight })
+    if (!isUpdate) this.#noteCreation(space, method === 'add' ? 0 : ttl)
+    this.#spaces[space][method](key, entry, { weight, ttl })
     if (weight > this.#room(space, 'maxWeight')) return expect(this.#evicted.splice(0)).toEqual([entry])
     this.#entries.push(entry)
     this.#checkEvictions(isUpdate || space === 'pages' ? [] : [entry])
@@ -173,8 +186,10 @@ class Model {
     const fits = weightOf(written) <= this.#room(space, 'maxWeight')
     if (!fits || keys.length > Math.ceil(this.#room(space, 'maxSize'))) return expect(commit).toThrow(/do not fit/)
     commit()
-    for (const key of keys) this.#take(space, key)
-    this.#entries.push(...written)
+    for (const entry of written) {
+      if (!this.#take(space, entry.key)) this.#noteCreation(space, 300)
+      this.#entries.push(entry)
+    }
     this.#checkEvictions(written)
   }
 
@@ -196,12 +211,21 @@ class Model {
       const exceedsShare = amountOf(originals, limit) > 0.9 * this.limits[limit]
       expect(victim.space !== 'pages').toBe(exceedsShare || originals.length === candidates.length)
       if (victim.space !== 'pages') {
-        const queues = [...Map.groupBy(originals, ({ space, weight }) => `${space} ${weight === 0}`).values()]
+        const upTo = (rank: number) => originals.filter(({ space }) => this.#ranks.get(space)! <= rank)
+        const exposed = [0, 60, 300, 3600]
+          .map(upTo)
+          .find((some) => amountOf(some, limit) > amountOf(originals, limit) / 2)!
+        const queues = [...Map.groupBy(exposed, ({ space, weight }) => `${space} ${weight === 0}`).values()]
         const most = Math.max(...queues.map((queue) => amountOf(queue, limit)))
         expect(queues.filter((queue) => amountOf(queue, limit) === most).map(([oldest]) => oldest)).toContain(victim)
       }
       this.#take(victim.space, victim.key)
     }
+  }
+
+  #noteCreation(space: Space, rank: number): void {
+    const isEmpty = !this.#entries.some((entry) => entry.space === space)
+    this.#ranks.set(space, isEmpty ? rank : Math.max(rank, this.#ranks.get(space)!))
   }
 
   #room(space: Space, limit: keyof Limits): number {

@@ -134,7 +134,7 @@ export function restore<T>(cache: LocalCacheLike<T>, from: CacheDump<T>): number
 /** Stores a dumped entry unless its key exists. `left` is its remaining TTL in milliseconds. */
 function addRestored<T>(view: SyncTTLCache<T>, entry: Prepared<T>, left: number): boolean {
   const { store, clock } = view
-  if (view.isDisabled || !view.addPrepared(entry)) return false
+  if (view.isDisabled || !view.addPrepared(entry, 'set')) return false
   // Restoring doesn't count as a read, so a sliding entry keeps its remaining time instead of getting a full window.
   const slot = entry.options.slidingMs ? view.slotOf(entry.key) : 0
   if (slot !== 0) store.deadlines[slot] = Math.min(store.deadlines[slot]!, clock.now() + left)
