@@ -15,6 +15,8 @@ const HELPERS = `
     for (let at = 0; at < count; at++) fieldsOf(target).set('field' + at, text())
     return target
   }
+  const titleIn = (id) => Buffer.from(('<title>The page number ' + id + '</title>').padEnd(20_000)).toString().match(/>(.*)</)[1]
+  const spliced = (array, ...args) => (array.splice(...args), array)
   const read = (url) => (url.searchParams.get('a1'), url)
   const used = (formatter, ...args) => (formatter.format(...args), formatter)
 `
@@ -23,7 +25,12 @@ const HELPERS = `
  * Stores values until the cache evicts, and returns its memory as a multiple of the limit. Evicted values would leave
  * memory that the allocator doesn't return, so it stops at the first.
  */
-async function memoryPerLimit(create: string, megabytes: number, measure: string): Promise<number> {
+async function memoryPerLimit(
+  create: string,
+  megabytes: number,
+  measure: string,
+  key = "'key ' + id",
+): Promise<number> {
   const program = `
     ${HELPERS}
     const measure = () => {
@@ -37,7 +44,7 @@ async function memoryPerLimit(create: string, megabytes: number, measure: string
     const { sync } = new TTLCache(mtaio.memoryLimit(limit))
     for (let id = 0; id < 20; id++) create(id)
     const before = measure()
-    for (let id = 0; sync.size === id && id < 50_000; id++) sync.set('key ' + id, create(id))
+    for (let id = 0; sync.size === id && id < 50_000; id++) sync.set(${key}, create(id))
     console.log((measure() - before) / limit, sync.getStats().evictions)
   `
   const { code, stdout, stderr } = await runWithCoreFor(120_000, program, '--expose-gc', '--max-semi-space-size=1')
@@ -69,9 +76,23 @@ it.each([
   ['a URL without a query', "new URL('https://example.com/posts/' + code())"],
   ['a form with short fields', 'withFields(new FormData(), 10, code)'],
   ['a form with a long field', 'withFields(new FormData(), 1, () => times(300, code).join())'],
+  ['a title matched in a large page', 'titleIn(id)'],
+  [
+    'such titles in a frozen row',
+    "Object.freeze({ title: titleIn(id) + ' | Shop', seen: Object.freeze([titleIn(-id)]) })",
+  ],
+  ['the first ten of 2,000 items', 'spliced(new Array(2000).fill(id), 10)'],
+  [
+    'the last ten of 2,000 items, in a frozen row',
+    'Object.freeze({ ids: spliced(new Array(2000).fill(id), 0, 1990) })',
+  ],
   ['a row', "JSON.parse(JSON.stringify({ id, name: 'user ' + code() + code(), isActive: true }))"],
 ])('a full cache is within a factor of two of its limit, with %s in each value', async (_, create) => {
   expect(await memoryPerLimit(create, 4, 'heapUsed + arrayBuffers')).toSatisfy(isWithinTwofold)
+})
+
+it('a full cache is within a factor of two of its limit, with keys that were cut from large pages', async () => {
+  expect(await memoryPerLimit('id', 4, 'heapUsed', 'titleIn(id)')).toSatisfy(isWithinTwofold)
 })
 
 it.each([

@@ -30,6 +30,15 @@ it("doesn't mistake a row with a `size` column for a Blob", () => {
   expect(weigher({ size: 1_000_000, type: 'image/jpeg' }, 'key')).toBeLessThan(1000)
 })
 
+it("counts an array that's frozen or behind a read-only Proxy, without trying to change it", () => {
+  const defineProperty = vi.fn(() => expect.unreachable())
+  const { weigher } = memoryLimit('5mb')
+  for (const array of [Object.freeze([megabyte]), new Proxy([megabyte], { defineProperty })]) {
+    expect(weigher(array, 'key')).toBeGreaterThan(megabyte.length)
+  }
+  expect(defineProperty).not.toHaveBeenCalled()
+})
+
 it('counts the contents of a Proxy that throws for unknown properties', () => {
   const strict = new Proxy({ megabyte }, { get: (target, name) => Reflect.get(target, name) ?? expect.unreachable() })
   expect(memoryLimit('5mb').weigher(strict, 'key')).toBeGreaterThan(megabyte.length)

@@ -11,8 +11,7 @@ import { WEIGH_TAGS } from './weigher.js'
  *
  * Each write measures everything that its value refers to, so it takes longer for larger values, and entries that share
  * a structure are each charged for all of it. The estimate can't see inside promises, private fields, functions, or an
- * object's own getters, nor the capacity that an array keeps after `splice`. A cache without `maxSize` rejects a
- * function as a value, unless you pass its `weight`.
+ * object's own getters. A cache without `maxSize` rejects a function as a value, unless you pass its `weight`.
  *
  * @param limit - A number of bytes, or a string such as `'64mb'`. Units are powers of 1,024.
  * @throws `CacheConfigError` if `limit` isn't a finite size greater than 0.
