@@ -52,6 +52,8 @@ function recordWarnings(): () => string[] {
 const hide = <O extends object>(target: O, name: PropertyKey, value: unknown): O =>
   Object.defineProperty(target, name, { value })
 
+const MISSING = Object.freeze({ notFound: true, tried: Object.freeze(['id']) })
+
 const ONLY_ITSELF = new Set([1])
 const EVERYONE = new Set([VISITORS])
 
@@ -86,6 +88,7 @@ describe.each(BACKENDS.filter((backend) => backend !== 'two Redis servers'))('on
   it.each<[string, () => object]>([
     ['is frozen', () => Object.freeze({ seenBy: [] })],
     ['has frozen parts', () => ({ seenBy: [], rows: Object.freeze([Object.freeze({ id: 1 }), Object.seal({})]) })],
+    ['has a frozen part that can change', () => ({ seenBy: [], row: Object.freeze({ at: new Date(0) }) })],
     ['has a hidden request ID', () => hide({ seenBy: [] }, '_request_id', 'r1')],
     ['has a hidden object', () => hide({ seenBy: [] }, Symbol.for('meta'), hide({ tries: [1] }, 'id', 2))],
     ['has such parts in a Map', () => ({ seenBy: [], map: new Map([[Object.freeze({}), hide([1], 'total', 9)]]) })],
@@ -106,6 +109,51 @@ describe.each(BACKENDS.filter((backend) => backend !== 'two Redis servers'))('on
       expect(load).toHaveBeenCalledOnce()
     }
     expect(warnings()).toEqual([])
+  })
+
+  it.each([{}, { nearCache: true }, { loading: { singleFlight: 'cluster' } } as const])(
+    'callers share one load of an unstored marker that is deeply frozen, and get that very object, with %j',
+    async (options) => {
+      const cache = await open(options)
+      const unless = (result: unknown) => result === MISSING
+      const paths: ((load: () => Promise<unknown>) => () => Promise<unknown>)[] = [
+        (load) => memoize(cache, () => load(), { namespace: 'unless', unless }),
+        (load) => memoize(cache, () => load(), { namespace: 'ttl', ttl: () => 0 }),
+        (load) => () => cache.getOrSet('noStore', ({ noStore }) => noStore() ?? load()),
+        (load) => () =>
+          cache
+            .getOrSetMany(['many'], async (_keys, batch) => batch.of('many').noStore() ?? { many: await load() })
+            .then((found) => found.get('many')),
+      ]
+      for (const path of paths) {
+        const load = loaderOf(cache, () => MISSING)
+        const find = path(load)
+        expect((await Promise.all([find(), find(), find()])).map(unless)).toEqual([true, true, true])
+        expect(load).toHaveBeenCalledOnce()
+      }
+    },
+  )
+
+  it('the copies of an unstored result have the very markers that it contains', async () => {
+    const cache = await open()
+    const create = () => ({ seenBy: [], rows: [MISSING], byId: new Map([[7, MISSING]]), all: new Set([MISSING]) })
+    const load = loaderOf(cache, create)
+    const find = memoize(cache, () => load(), { namespace: 'parts', unless: () => true })
+    const findAndCheck = async () => {
+      const result = await find()
+      expect([result.rows[0] === MISSING, result.byId.get(7) === MISSING, result.all.has(MISSING)]).not.toContain(false)
+      return result
+    }
+    expect(await visit(findAndCheck)).toEqual(ONLY_ITSELF)
+  })
+
+  it("callers don't share a frozen result whose Date or Map they could change", async () => {
+    const cache = await open()
+    for (const [at, part] of [new Date(0), Object.freeze(new Map())].entries()) {
+      const load = loaderOf(cache, () => Object.freeze({ part }))
+      const find = memoize(cache, () => load(), { namespace: `changeable${at}`, unless: () => true })
+      expect(new Set((await Promise.all([find(), find(), find()])).map((result) => result.part)).size).toBe(3)
+    }
   })
 
   it('each caller of getOrSetMany loads its keys in one batch', async () => {
