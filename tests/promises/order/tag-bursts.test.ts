@@ -1,7 +1,9 @@
 /** While many invalidations are in flight, one tick's tags are sent together. Each call still keeps its place in order. */
 import type { Cache } from '@mtaio/core'
+import { ManualClock } from '@mtaio/core/testing'
 import { memoize } from '@mtaio/decorators'
 import { describe, expect, it, vi } from 'vitest'
+import { openGatedCache, turnsOfTheLoop } from '#kit/faults/gated-store.js'
 import { inScenario, ONE_SERVER, REDIS_CLUSTER, TWO_REPLICAS } from '#kit/simulated/scenario.js'
 import { RedisNamespace } from '../../../packages/distributed/src/redis/store/redis-namespace.js'
 
@@ -20,6 +22,33 @@ it("sends the hidden tags of a tick's `invalidate` calls together, and reaches e
     await Promise.all(ids(300).map((id) => find.invalidate(id)))
     expect(invalidate).toHaveBeenCalledTimes(101)
     expect([await find(299), await find('299'), await find(300)]).toEqual(['new', 'new', 'old'])
+  }))
+
+it.each([
+  [3000, 2],
+  [400, 20],
+])('%i concurrent calls all resolve on a custom store that takes %i ms per tag', async (count, msPerTag) => {
+  const clock = new ManualClock()
+  const { cache } = openGatedCache(
+    ({ method, subject }: any) =>
+      method === 'invalidate' && new Promise<void>((done) => clock.setTimer(done, msPerTag * subject.tags.length)),
+    { clock },
+  )
+  await cache.setMany([
+    ['last', 1, { tags: [`tag:${count - 1}`] }],
+    ['unrelated', 1],
+  ])
+  const calls = Promise.allSettled(ids(count).map((id) => cache.deleteByTag(`tag:${id}`)))
+  while (!(await Promise.race([calls, turnsOfTheLoop(1)]))) clock.advance(10)
+  expect((await calls).filter(({ status }) => status === 'rejected')).toHaveLength(0)
+  expect([await cache.get('last'), await cache.get('unrelated')]).toEqual([undefined, 1])
+})
+
+it('sends at most 500 tags together', () =>
+  inScenario(ONE_SERVER, async ({ cache }) => {
+    using invalidate = vi.spyOn(RedisNamespace.prototype, 'invalidate')
+    await Promise.all([crowd(cache), ...ids(600).map((id) => cache.deleteByTag(`tag:${id}`))])
+    expect(invalidate.mock.calls.slice(100).map(([{ tags }]: any) => tags.length)).toEqual([500, 100])
   }))
 
 describe.each([ONE_SERVER, TWO_REPLICAS, REDIS_CLUSTER])('a burst of tags on $name', (deployment) => {
