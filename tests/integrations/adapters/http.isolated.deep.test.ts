@@ -79,7 +79,7 @@ describe.each(KINDS)('undici over %s', (kind) => {
       },
     )
 
-    it('serves a response that an earlier release stored, until a PUT invalidates it', async () => {
+    it("serves an earlier release's response until a PUT invalidates it, unless its key has a plain query", async () => {
       const caches = await open(kind)
       const { url, first } = await serve(caches, vary)
       const [responses, key] = [caches[0].namespace('undici'), `GET ${url}${path.replace('{', '%7B')}`]
@@ -99,6 +99,7 @@ describe.each(KINDS)('undici over %s', (kind) => {
         await responses.set(`${key} [["authorization","Bearer ada"]]`, old, options)
         expect(await first(path, 'GET', 'Bearer bob')).toBe('version 1')
       } else await responses.set(key, old, options)
+      if (path.includes('?')) return expect(await first(path)).toBe('version 1')
       expect(await first(path)).toBe('earlier')
       await first(path, 'PUT')
       expect(await first(path)).toBe('version 2')
@@ -197,37 +198,43 @@ describe.each(KINDS)('WebCacheStorage over %s', (kind) => {
     )
   })
 
-  it.each([url, `${url}?b`])(
-    'reads, replaces, and deletes the responses that an earlier release stored for %s',
-    async (target) => {
-      const [cache] = await open(kind)
-      const entries = cache.namespace('caches').namespace('=v1')
-      await entries.set(target, { variesBy: ['accept'] })
-      for (const accept of ['x', 'y']) {
-        const varies = [['accept', accept]]
-        const old = { url: target, varies, status: 200, statusText: '', headers: [], body: Buffer.from('earlier') }
-        await entries.set(`${target} ${JSON.stringify(varies)}`, old)
-      }
-      const web = await new WebCacheStorage(cache).open('v1')
-      const read = async (accept: string) => (await web.match(by(accept, target)))?.text()
-      await web.put(by('x', target), varying('new'))
-      expect([await read('x'), await read('y'), (await web.keys()).length]).toEqual(['new', 'earlier', 2])
-      for (const accept of ['x', 'y']) expect(await web.delete(by(accept, target))).toBe(true)
-      expect([await read('x'), await read('y'), await web.keys()]).toEqual([undefined, undefined, []])
-    },
-  )
+  it("misses on an earlier release's response under a plain query, even in a scan", async () => {
+    const [cache] = await open(kind)
+    const target = `${url}?b`
+    const old = { url: target, varies: [], status: 200, statusText: '', headers: [], body: Buffer.from('earlier') }
+    await cache.namespace('caches').namespace('=v1').set(target, old)
+    const web = await new WebCacheStorage(cache).open('v1')
+    const found = [await web.match(target), await web.match(url, { ignoreSearch: true }), await web.keys()]
+    expect(found).toEqual([undefined, undefined, []])
+  })
+
+  it('reads, replaces, and deletes the responses that an earlier release stored', async () => {
+    const [cache] = await open(kind)
+    const entries = cache.namespace('caches').namespace('=v1')
+    await entries.set(url, { variesBy: ['accept'] })
+    for (const accept of ['x', 'y']) {
+      const varies = [['accept', accept]]
+      const old = { url, varies, status: 200, statusText: '', headers: [], body: Buffer.from('earlier') }
+      await entries.set(`${url} ${JSON.stringify(varies)}`, old)
+    }
+    const web = await new WebCacheStorage(cache).open('v1')
+    const read = async (accept: string) => (await web.match(by(accept)))?.text()
+    await web.put(by('x'), varying('new'))
+    expect([await read('x'), await read('y'), (await web.keys()).length]).toEqual(['new', 'earlier', 2])
+    for (const accept of ['x', 'y']) expect(await web.delete(by(accept))).toBe(true)
+    expect([await read('x'), await read('y'), await web.keys()]).toEqual([undefined, undefined, []])
+  })
 })
 
 // This file also runs over SQLite, where no commands can be watched.
 const isOverFile = (KINDS as readonly string[]).includes('a file')
 const itOnRedis = isOverFile ? () => undefined : it.runIf(KINDS.includes('Redis'))
 
-itOnRedis('with encryption, no credential of a request is written to Redis', async () => {
+itOnRedis('with encryption, no credential of a request is sent to Redis', async () => {
   const proxy = await FaultProxy.open(redis().port)
-  const written: string[] = []
+  const sent: string[] = []
   proxy.refuse = (command) => {
-    // Entries of earlier releases are looked up under their URL.
-    if (!/^(M?GET|GETRANGE)$/i.test(command[0]!)) written.push(command.join(' '))
+    sent.push(command.join(' '))
     return undefined
   }
   const caches = await open('Redis', { nodes: [`127.0.0.1:${proxy.port}`], encryption: randomBytes(32) })
@@ -243,9 +250,10 @@ itOnRedis('with encryption, no credential of a request is written to Redis', asy
   let runs = 0
   const app = new Hono()
   app.get('*', honoCache({ cacheName: 'app', wait: true, vary: 'Cookie' }), (context) => context.text(`${++runs}`))
-  const get = async (cookie: string) => (await app.request('http://localhost/', { headers: { cookie } })).text()
+  const get = async (cookie: string) =>
+    (await app.request('http://localhost/?api_key=secret-6', { headers: { cookie } })).text()
   expect([await get('secret-4'), await get('secret-5'), await get('secret-4')]).toEqual(['1', '2', '1'])
 
-  expect(written.filter((command) => command.includes('undici'))).not.toEqual([])
-  expect(written.filter((command) => command.includes('secret-'))).toEqual([])
+  expect(sent.filter((command) => command.includes('undici'))).not.toEqual([])
+  expect(sent.filter((command) => command.includes('secret-'))).toEqual([])
 })

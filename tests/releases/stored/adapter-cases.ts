@@ -1,7 +1,7 @@
 /** The entries of each adapter, written and read as its framework calls it. */
 import { finished } from 'node:stream/promises'
 import { promisify } from 'node:util'
-import { CENTURY_MS, type Load, RECORDED_AT, type StoredCase } from './case.js'
+import { CENTURY_MS, type Load, MISS, RECORDED_AT, type StoredCase } from './case.js'
 
 const END = RECORDED_AT + CENTURY_MS
 
@@ -131,12 +131,16 @@ export const ADAPTER_CASES: Record<string, StoredCase> = {
     },
     async read(cache, load) {
       const store = new (await load('@mtaio/core/http')).HttpCacheStore(cache)
-      const { body, ...response } = await store.get(REQUEST)
+      const found = await store.get(REQUEST)
+      if (found === undefined) return MISS
+      const { body, ...response } = found
       const otherVariant = await store.get({ ...REQUEST, headers: { accept: 'text/html' } })
       await store.delete(REQUEST)
       return [response, await new Response(new Blob([body].flat())).text(), otherVariant, await store.get(REQUEST)]
     },
     expected: [RESPONSE, 'the body', undefined, undefined],
+    // Its key has the plain query, so looking it up would send every request's query to the server.
+    expectedOfRelease: (version) => (version === '0.2' ? MISS : undefined),
   },
   "the web's caches": {
     async write(cache, load) {

@@ -28,6 +28,9 @@ export function expectedFrom(version: string, { expected, expectedOfRelease }: S
   return expectedOfRelease?.(version) ?? expected
 }
 
+/** What `read` returns if a release's only entry has become a miss. */
+export const MISS = 'a miss'
+
 export const MAX_SERVERS = 3
 
 /** A finite TTL that won't expire while anyone runs these tests. */

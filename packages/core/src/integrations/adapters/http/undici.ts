@@ -8,7 +8,7 @@ import { DELETION_TTL, DeletionLog } from './deletion-log.js'
 import { GuardedCache } from './guarded-cache.js'
 import { type HttpStoreOptions, OPTIONS } from './options.js'
 import { credentialsOf, isMarkedAsShared, type SharingDirectives } from './sharing.js'
-import { find, type HeaderOf, joined, type Resource, resourceOf, save } from './variants.js'
+import { find, type HeaderOf, joined, keyOfUrl, save } from './variants.js'
 
 interface UndiciKey {
   origin: string
@@ -100,7 +100,7 @@ export class HttpCacheStore {
   /** Returns the cached response for a request, or `undefined` on a miss or a cache error. */
   async get(key: UndiciKey): Promise<any> {
     const url = urlOf(key)
-    await this.#writes.of(url.key)
+    await this.#writes.of(url)
     const [start, matches = []] =
       (await this.#responses.attempt((cache) =>
         Promise.all([this.#startOf(url), find<StoredResponse>(cache, targetOf(key), headerIn(key))]),
@@ -144,7 +144,7 @@ export class HttpCacheStore {
         else chunks.push(chunk)
         done()
       },
-      final: (done) => void this.#writes.add(url.key, this.#responses.attempt(store)).then(() => done()),
+      final: (done) => void this.#writes.add(url, this.#responses.attempt(store)).then(() => done()),
       destroy: (error, done) => {
         if (error) this.#unstored.add(key)
         done(error)
@@ -159,24 +159,24 @@ export class HttpCacheStore {
    */
   delete(key: UndiciKey): Promise<void> {
     const url = urlOf(key)
-    if (this.#unstored.delete(key)) return this.#writes.add(url.key, this.#abandon(key))
-    const due = this.#dueDeletions.get(url.key)
+    if (this.#unstored.delete(key)) return this.#writes.add(url, this.#abandon(key))
+    const due = this.#dueDeletions.get(url)
     if (due) return due
     const deletion = Promise.resolve().then(() => {
-      this.#dueDeletions.delete(url.key)
+      this.#dueDeletions.delete(url)
       return this.#responses.attempt((cache) => this.#delete(cache, key))
     })
-    this.#dueDeletions.set(url.key, deletion)
-    return this.#writes.add(url.key, deletion)
+    this.#dueDeletions.set(url, deletion)
+    return this.#writes.add(url, deletion)
   }
 
-  async #startOf(url: Resource): Promise<RequestStart> {
-    return { at: Date.now(), lastDeletion: await this.#deletions.latest(url.key) }
+  async #startOf(url: string): Promise<RequestStart> {
+    return { at: Date.now(), lastDeletion: await this.#deletions.latest(url) }
   }
 
   /** Takes the start-of-request snapshot for callers that store a response without calling `get` first. */
-  async #startAfterWrites(url: Resource): Promise<RequestStart | undefined> {
-    const earlier = this.#writes.of(url.key)
+  async #startAfterWrites(url: string): Promise<RequestStart | undefined> {
+    const earlier = this.#writes.of(url)
     if (earlier) await earlier
     return this.#responses.attempt(() => this.#startOf(url))
   }
@@ -194,7 +194,7 @@ export class HttpCacheStore {
     const stored = { ...response, lastDeletion: start.lastDeletion, variesByCredentials }
     const variesBy = variesByCredentials ? [...Object.keys(vary), CREDENTIALS] : Object.keys(vary)
     const ms = response.deleteAt - Date.now()
-    const storedKey = await save(cache, targetOf(key), headerIn(key, vary), variesBy, stored, ms, [url.key])
+    const storedKey = await save(cache, targetOf(key), headerIn(key, vary), variesBy, stored, ms, [url])
     // Check again, because the URL may have been invalidated just before the write. Reads would only reject this
     // response until the record of that invalidation expires, so delete it now.
     if (storedKey !== undefined && (await isOutdated())) await cache.delete(storedKey)
@@ -206,19 +206,17 @@ export class HttpCacheStore {
     return this.#responses.attempt(async (cache) => {
       // Check first, because `deleteByTag` would leave a key in a shared cache for every uncacheable URL. If the check
       // fails, delete anyway, so that the cache can retry the deletion after the outage.
-      if (await hasResponses(cache, key, 'key').catch(() => true)) await cache.deleteByTag(urlOf(key).key)
-      await deleteUnhashed(cache, key)
+      if (await hasResponses(cache, key).catch(() => true)) await cache.deleteByTag(urlOf(key))
     })
   }
 
   async #delete(cache: Cache, key: UndiciKey): Promise<void> {
     const url = urlOf(key)
     try {
-      await this.#deletions.record(url.key)
+      await this.#deletions.record(url)
     } finally {
-      await cache.deleteByTag(url.key)
+      await cache.deleteByTag(url)
     }
-    await deleteUnhashed(cache, key)
   }
 }
 
@@ -237,28 +235,18 @@ function isStale({ staleAt }: StoredResponse): boolean {
   return staleAt !== undefined && staleAt <= Date.now()
 }
 
-/** Returns whether the URL has a response for any method, under the given form of its key. */
-async function hasResponses(cache: Cache, key: UndiciKey, form: keyof Resource): Promise<boolean> {
-  const found = await Promise.all(SAFE_METHODS.map((method) => cache.has(targetOf({ ...key, method })[form])))
+/** Returns whether the URL has a response for any method. */
+async function hasResponses(cache: Cache, key: UndiciKey): Promise<boolean> {
+  const found = await Promise.all(SAFE_METHODS.map((method) => cache.has(targetOf({ ...key, method }))))
   return found.includes(true)
 }
 
-/**
- * Deletes the responses that older mtaio versions tagged with the unhashed URL. It only invalidates that tag if such a
- * response exists, because the query string may contain credentials, and tags may be readable on the server.
- */
-async function deleteUnhashed(cache: Cache, key: UndiciKey): Promise<void> {
-  const url = urlOf(key)
-  if (url.unhashedKey === url.key) return
-  if (await hasResponses(cache, key, 'unhashedKey')) await cache.deleteByTag(url.unhashedKey)
-}
-
 /** Returns the method-independent key for a URL, which is used to tag all of its responses. */
-function urlOf({ origin, path }: UndiciKey): Resource {
-  return resourceOf(origin + path)
+function urlOf({ origin, path }: UndiciKey): string {
+  return keyOfUrl(origin + path)
 }
 
 /** Returns the key for a method and URL. `{` is escaped because Redis would treat `{…}` as a hash tag. */
-function targetOf({ method, origin, path }: UndiciKey): Resource {
-  return resourceOf(`${method} ${origin}${path.replaceAll('{', '%7B')}`)
+function targetOf({ method, origin, path }: UndiciKey): string {
+  return keyOfUrl(`${method} ${origin}${path.replaceAll('{', '%7B')}`)
 }

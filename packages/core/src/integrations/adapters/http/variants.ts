@@ -7,22 +7,13 @@
  * replaced.
  *
  * Query strings and header values are hashed because they often contain credentials, and `encryption` doesn't cover
- * keys. Legacy keys that contain them in plain text are still read and deleted, but never written.
+ * keys.
  */
 import { Buffer } from 'node:buffer'
 import { createHash, randomUUID } from 'node:crypto'
 import type { Cache } from '../../../api/cache.js'
 import { withFailover } from '../../failover.js'
 import { lifetime } from '../namespace.js'
-
-/**
- * The cache keys for a URL. `key` has a hashed query string, and `unhashedKey` is the plain form that older mtaio
- * versions wrote. Without a query string, they're the same.
- */
-export interface Resource {
-  readonly key: string
-  readonly unhashedKey: string
-}
 
 /** Returns a header of the request. */
 export type HeaderOf = (name: string) => string | string[] | null | undefined
@@ -41,39 +32,30 @@ interface Index {
   hasPlainKeys?: boolean
 }
 
-/** Returns the cache keys for a URL, which can be prefixed with an HTTP method. */
-export function resourceOf(unhashedKey: string): Resource {
-  const query = unhashedKey.indexOf('?')
-  const key = query < 0 ? unhashedKey : `${unhashedKey.slice(0, query)} ?${hashOf(unhashedKey.slice(query))}`
-  return { key, unhashedKey }
+/** Returns the cache key for a URL, which can be prefixed with an HTTP method. */
+export function keyOfUrl(url: string): string {
+  const query = url.indexOf('?')
+  return query < 0 ? url : `${url.slice(0, query)} ?${hashOf(url.slice(query))}`
 }
 
-/**
- * Returns the responses that match a request, with their keys. A response that an older mtaio version stored under an
- * unhashed key comes first. `save` deletes those, so one that still exists must be the more recent.
- */
+/** Returns the responses that match a request, with their keys. */
 export async function find<E extends object>(
   cache: Cache,
-  { key, unhashedKey }: Resource,
+  urlKey: string,
   headerOf: HeaderOf,
   read: 'get' | 'peek' = 'get',
 ): Promise<[key: string, response: E][]> {
-  const under = async (resourceKey: string, how: typeof read): Promise<[string, E | undefined][]> => {
-    const lookUp = (name: string): Promise<any> => (how === 'get' ? cache.get(name) : cache.peek(name))
-    const first: E | Index | undefined = await lookUp(resourceKey)
-    if (!isIndex(first)) return [[resourceKey, first]]
-    const { variesBy, salt, hasPlainKeys = salt === undefined } = first
-    const values = valuesOf(variesBy, headerOf)
-    const keys = [
-      ...(hasPlainKeys ? [`${resourceKey} ${values}`] : []),
-      ...(salt === undefined ? [] : [variantKey(resourceKey, salt, values)]),
-    ]
-    return Promise.all(keys.map(async (variant) => [variant, await lookUp(variant)]))
-  }
-  // Only older mtaio versions write the unhashed key, so it's almost always missing. Use `peek` so that this doesn't
-  // count as a miss.
-  const found = await Promise.all([key === unhashedKey ? [] : under(unhashedKey, 'peek'), under(key, read)])
-  return found.flat().filter((pair): pair is [string, E] => pair[1] !== undefined)
+  const lookUp = (name: string): Promise<any> => (read === 'get' ? cache.get(name) : cache.peek(name))
+  const first: E | Index | undefined = await lookUp(urlKey)
+  if (!isIndex(first)) return first === undefined ? [] : [[urlKey, first]]
+  const { variesBy, salt, hasPlainKeys = salt === undefined } = first
+  const values = valuesOf(variesBy, headerOf)
+  const keys = [
+    ...(hasPlainKeys ? [`${urlKey} ${values}`] : []),
+    ...(salt === undefined ? [] : [variantKey(urlKey, salt, values)]),
+  ]
+  const found = await Promise.all(keys.map(async (variant) => [variant, await lookUp(variant)]))
+  return found.filter((pair): pair is [string, E] => pair[1] !== undefined)
 }
 
 /**
@@ -82,23 +64,23 @@ export async function find<E extends object>(
  */
 export async function save(
   cache: Cache,
-  resource: Resource,
+  urlKey: string,
   headerOf: HeaderOf,
   variesBy: readonly string[],
   response: object,
   ms: number,
   tags?: readonly string[],
 ): Promise<string | undefined> {
-  const replaced = (await find(cache, resource, headerOf, 'peek')).map(([key]) => key)
+  const replaced = (await find(cache, urlKey, headerOf, 'peek')).map(([key]) => key)
   let key: string | undefined
   if (ms > 0) {
     const names = [...variesBy].sort()
-    const salt = names.length === 0 ? undefined : await saltFor(cache, resource.key, names, ms, tags)
-    key = salt === undefined ? resource.key : variantKey(resource.key, salt, valuesOf(names, headerOf))
+    const salt = names.length === 0 ? undefined : await saltFor(cache, urlKey, names, ms, tags)
+    key = salt === undefined ? urlKey : variantKey(urlKey, salt, valuesOf(names, headerOf))
     await cache.set(key, response, { ...lifetime(ms), tags })
   }
-  // If a response was stored, don't delete `resource.key`, which now holds either that response or its `Vary` index.
-  await cache.deleteMany(replaced.filter((old) => old !== key && (old !== resource.key || key === undefined)))
+  // If a response was stored, don't delete `urlKey`, which now holds either that response or its `Vary` index.
+  await cache.deleteMany(replaced.filter((old) => old !== key && (old !== urlKey || key === undefined)))
   return key
 }
 
