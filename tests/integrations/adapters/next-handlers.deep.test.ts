@@ -150,12 +150,23 @@ describe.each(KINDS)('Next.js handlers over %s', (kind) => {
     for (const tag of ['kept', 'theirs', 'ours']) {
       await entries.set(`/${tag}`, { value: page('old', tag), tags: [tag], timestamp: clock() - 1000 })
     }
-    await first().set('/new', page('new', 'theirs'))
     await records.set('expired:theirs', { since: clock(), until: clock() })
     await first().revalidateTag('ours', { expire: 0 })
     await first().revalidateTag('ours', { expire: 600 })
     const read = async (key: string) => stateOf(await first().get(key))
-    expect(await Promise.all(['/kept', '/theirs', '/ours', '/new'].map(read))).toEqual(['hit', 'miss', 'miss', 'miss'])
+    expect(await Promise.all(['/kept', '/theirs', '/ours'].map(read))).toEqual(['hit', 'miss', 'miss'])
+  })
+
+  it("don't read an earlier release's revalidations for this release's entries or a prerendered page", async () => {
+    const [first, , cache] = await twoServers(await build())
+    const records = cache.namespace('next-tags')
+    const results = createUseCacheHandler(cache)
+    const times = { stale: 30, timestamp: clock(), expire: 3600, revalidate: 900 }
+    await results.set('key', Promise.resolve({ value: new Response('a').body!, tags: ['a'], ...times }))
+    await first().set('/a', page('a', 'a'))
+    const hits = [await first().get('/a'), await first().get('/built', PAGE), await results.get('key', ['_N_T_/a'])]
+    await results.getExpiration(['_N_T_/a'])
+    expect([hits.map(Boolean), records.getStats().misses]).toEqual([[true, true, true], 0])
   })
 
   it.each([

@@ -16,7 +16,7 @@
  */
 
 import type { Cache } from '../../../api/cache.js'
-import { isLocal } from '../../../interop/internals.js'
+import { internalsOf, isLocal } from '../../../interop/internals.js'
 import { bookkeepingFor } from '../bookkeeping.js'
 import { digestOf } from '../digest.js'
 import type { Report } from '../failures.js'
@@ -149,10 +149,9 @@ export class Revalidations {
 
   /** Returns the last time that any of these tags is known to have expired, or 0 if none has. */
   async lastExpiry(tags: readonly string[]): Promise<number> {
-    const histories = await Promise.all([
-      readTagRecords(this.#records, tags),
-      ...setsOf(tags).map((set) => this.#summaryOf(set, READER_SUMMARY_TTL)),
-    ])
+    // A closed cache has refused revalidations, even if its log is in a separate local cache that still answers.
+    if (this.#entries.some((entries) => internalsOf(entries).isClosed)) return now()
+    const histories = await Promise.all(setsOf(tags).map((set) => this.#summaryOf(set, READER_SUMMARY_TTL)))
     return merge([...histories, ...this.#failed.historiesOf(tags)], now()).expiredAt
   }
 
@@ -165,7 +164,7 @@ export class Revalidations {
     // reads could be missing from both the read results and the retry queue.
     const waiting = this.#failed.historiesOf([...own, ...others])
     const [recorded, ...summaries] = await Promise.all([
-      readTagRecords(this.#records, [...own, ...others]),
+      predatesLog(entry) ? readTagRecords(this.#records, [...own, ...others]) : NO_HISTORY,
       ...setsOf(own).map((tags) => this.#summaryOf(tags, ms)),
       ...setsOf(others).map((tags) => this.#summaryOf(tags, READER_SUMMARY_TTL)),
     ])
@@ -228,6 +227,12 @@ export class Revalidations {
     const options = { tags, ttl: lifetime(Math.max(ms, 1)).ttl, singleFlight: 'process' } as const
     return this.#summaries.getOrSet(await digestOf(JSON.stringify(tags)), () => this.#log.read(tags), options)
   }
+}
+
+/** Whether an mtaio version without a log stored the entry, so that only `tag-records.ts` may have its revalidations. */
+function predatesLog({ logCreatedAt, needsFullHistory }: Provenance): boolean {
+  const isPrerendered = needsFullHistory !== undefined
+  return logCreatedAt === undefined && !isPrerendered
 }
 
 /** Sorts and deduplicates the tags, and splits them into groups of at most `MAX_TAGS`. */

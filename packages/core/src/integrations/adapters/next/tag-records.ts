@@ -1,6 +1,6 @@
 /**
  * Reads revalidations in the legacy format, which has one record per tag. These records are no longer written, and
- * expire after a year.
+ * expire after a year. They apply only to entries of the same age.
  */
 import type { Cache } from '../../../api/cache.js'
 import { type History, merge, NEVER, now } from './history.js'
