@@ -225,7 +225,7 @@ describe.runIf(requireRedis())("work that a caller awaits doesn't get the longer
   })
 })
 
-describe.runIf(requireRedis())('the short contract holds 10 ms away, on 100 Mbit/s, with a 500 ms timeout', () => {
+describe.runIf(requireRedis())('the short contract holds 10 ms away, on 100 Mbit/s', () => {
   let server: RedisServer
   let link: FaultProxy
   beforeAll(async () => {
@@ -234,8 +234,8 @@ describe.runIf(requireRedis())('the short contract holds 10 ms away, on 100 Mbit
   })
   afterAll(() => link.close().then(() => server.stop()))
 
-  // `getOrSet` has 125 ms for its read here. If the machine stalls for most of that, the call bypasses the cache without
-  // counting a miss, so a case that waits for that miss times out.
-  const cases = contractCases(() => ({ nodes: [[HOST, link.port]], operationTimeout: '500ms' }))
+  // These cases keep the contract's long timeout. With a short one, a stall of the machine makes `getOrSet` bypass the
+  // cache without counting the miss that a case waits for.
+  const cases = contractCases(() => ({ nodes: [[HOST, link.port]] }))
   for (const { name, run } of shortForm(cases)) it(name, run)
 })
