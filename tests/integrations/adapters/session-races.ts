@@ -1,0 +1,289 @@
+/** Races between two requests of one visitor, which must end the same way in every framework and on every backend. */
+import { describe, expect, it } from 'vitest'
+import { call, dataOf, type Fields, type Handler, type Send, Visitor } from './session-visitor.js'
+
+const ADA = { user: 'ada', message: 'Saved' }
+const NESTED = { auth: { user: 'ada' }, message: 'Saved' }
+const MONTH = 30 * 24 * 3_600_000
+
+/** Returns a handler that pauses before it does anything. */
+export function late(handler: Handler): Handler {
+  return (session, request, pause) => pause().then(() => handler(session, request, pause))
+}
+
+const takeMessage: Handler = (session) => session.message && delete session.message
+const logOut: Handler = (session) => delete session.user
+const addToCart: Handler = (session) => (session.cart = [...(session.cart ?? []), 'tea'])
+
+/** Returns a handler that grants a role if `isAllowed` was true before its pause. */
+function promoteIf(isAllowed: (session: Fields) => unknown): Handler {
+  return async (session, _, pause) => {
+    const allowed = isAllowed(session)
+    await pause()
+    if (allowed) session.role = 'admin'
+  }
+}
+
+/** Returns a handler that ends the visitor's login, and starts one for `user`. */
+function logInAgain(user: string): Handler {
+  return async (session) => {
+    delete session.user
+    delete session.loggedIn
+    await call(session, 'save')
+    Object.assign(session, { user, loggedIn: true })
+  }
+}
+
+export function describeSessionRaces(serve: () => Promise<Send>): void {
+  const visit = async () => new Visitor(await serve())
+  const race = async (initial: Fields, slow: Handler, fast: Handler) => (await visit()).race(initial, slow, fast)
+
+  describe('both changes last', () => {
+    it('if a page takes a flash message while a slower request adds to the cart', async () => {
+      const slow = late((session, ...rest) => session.user && addToCart(session, ...rest))
+      expect(await race(ADA, slow, takeMessage)).toEqual({ user: 'ada', cart: ['tea'] })
+    })
+
+    it('if the requests change different fields, and neither clears one', async () => {
+      const result = await race({ theme: 'light', cart: [] }, late(addToCart), (session) => (session.theme = 'dark'))
+      expect(result).toEqual({ theme: 'dark', cart: ['tea'] })
+    })
+
+    it('if both requests record their time', async () => {
+      const slow = late((session) => Object.assign(session, { seen: 3, cart: ['tea'] }))
+      const fast: Handler = (session) => Object.assign(session, { seen: 2, message: null })
+      expect(await race({ ...ADA, seen: 1 }, slow, fast)).toEqual({ ...ADA, message: null, seen: 3, cart: ['tea'] })
+    })
+
+    it("if a slower page takes a flash message after a logout, and hasn't read the user", async () => {
+      expect(await race(ADA, late(takeMessage), logOut)).toEqual({})
+    })
+  })
+
+  describe("a request's saves last together, or not at all", () => {
+    type Wait = (saving: Promise<void>) => Promise<void>
+
+    it.each<readonly [string, Wait]>([
+      ['awaited', (saving) => saving],
+      ...[0, 1, 2, 3, 5, 8, 13, 21, 34].map((ticks) => [`${ticks} microtasks old`, () => microtasks(ticks)] as const),
+    ])('if the first one is %s', async (_name, wait) => {
+      const slow = late(async (session) => {
+        Object.assign(session, { busy: true, balance: session.balance - 5 })
+        const saving = call(session, 'save')
+        await wait(saving)
+        Object.assign(session, { busy: false, balance: session.balance + 5, attempts: 1 })
+        await Promise.all([saving, call(session, 'save')])
+      })
+      const result = await race({ ...ADA, balance: 10 }, slow, takeMessage)
+      expect(result).toEqual({ user: 'ada', balance: 10, busy: false, attempts: 1 })
+    })
+
+    it('if it changes the session while the first one is in flight, and the response saves the rest', async () => {
+      const slow = late(async (session) => {
+        const saving = call(Object.assign(session, { busy: true }), 'save')
+        session.busy = false
+        await saving
+      })
+      expect(await race(ADA, slow, takeMessage)).toEqual({ user: 'ada', busy: false })
+    })
+
+    it('if it reads the cleared field after the first one', async () => {
+      const slow = late(async (session) => {
+        session.busy = true
+        await call(session, 'save')
+        Object.assign(session, { busy: false, shown: session.message ?? 'nothing' })
+      })
+      expect(await race(ADA, slow, takeMessage)).toEqual({ user: 'ada', busy: false, shown: 'nothing' })
+    })
+
+    it('if it reads the user of a logout while the first one is in flight', async () => {
+      const slow = late(async (session) => {
+        session.busy = true
+        const saving = call(session, 'save')
+        const { user } = session
+        await saving
+        Object.assign(session, { busy: false, user })
+      })
+      expect(await race(ADA, slow, logOut)).toEqual({ message: 'Saved' })
+    })
+  })
+
+  describe("a logout isn't undone, and its user gains nothing", () => {
+    it.each<[string, (session: Fields) => unknown]>([
+      ['directly', (session) => session.user],
+      ['in a spread copy', (session) => ({ ...session }).user],
+      ['in a structured clone', (session) => structuredClone(session).user],
+      ['in a JSON copy', (session) => dataOf(session).user],
+      ['beside a log of other fields', (session) => JSON.stringify(session, ['id']) && session.user],
+    ])('if a slower request has read the user %s', async (_name, readUser) => {
+      const sameTick = late((session) => readUser(session) && Object.assign(session, { role: 'admin' }))
+      for (const slow of [promoteIf(readUser), sameTick]) {
+        expect(await race(ADA, slow, logOut)).toEqual({ message: 'Saved' })
+      }
+    })
+
+    it('if a slower request assigns a JSON copy back', async () => {
+      const slow = late((session) => Object.assign(session, dataOf(session), { theme: 'dark' }))
+      expect(await race(ADA, slow, logOut)).toEqual({ message: 'Saved' })
+    })
+
+    it('if a slower request assigns the cleared field without reading it', async () => {
+      const refresh = late((session) => Object.hasOwn(session, 'user') && Object.assign(session, { user: 'ada 2' }))
+      expect(await race(ADA, refresh, logOut)).toEqual({ message: 'Saved' })
+    })
+
+    it('if a slower request assigns the object that the user was removed from', async () => {
+      const refresh = late((session) => (session.auth = { user: 'ada', token: 2 }))
+      const fast: Handler = (session) => delete session.auth.user && delete session.message
+      expect(await race(NESTED, refresh, fast)).toEqual({ auth: {} })
+    })
+
+    it('if a slower request has read the user before `reload()`', async () => {
+      const slow: Handler = async (session, request, pause) => {
+        const isAda = session.user === 'ada'
+        await call(session, 'reload')
+        await pause()
+        if (isAda) request.session.role = 'admin'
+      }
+      const result = await race({ user: 'ada', loggedIn: true }, slow, logInAgain('bob'))
+      expect(result).toEqual({ user: 'bob', loggedIn: true })
+    })
+
+    it.each(['ada', 'bob'])(
+      'if %s logs in again, which restores the field that a slower request read',
+      async (user) => {
+        const slow = promoteIf((session) => session.loggedIn)
+        expect(await race({ user: 'ada', loggedIn: true }, slow, logInAgain(user))).toEqual({ user, loggedIn: true })
+      },
+    )
+
+    it('if a slower request has checked that a field is missing', async () => {
+      const fast: Handler = (session) => Object.assign(session, { locked: true, message: null })
+      const slow = promoteIf((session) => !session.locked)
+      expect(await race(ADA, slow, fast)).toEqual({ user: 'ada', locked: true, message: null })
+    })
+
+    it.each<[string, Fields, Handler]>([
+      ['a top-level', ADA, logOut],
+      ['a nested', NESTED, (session) => delete session.auth.user],
+    ])('if %s logout follows a replayed save of a request that has read the user', async (_name, initial, end) => {
+      const visitor = await visit()
+      await visitor.request((session) => Object.assign(session, structuredClone(initial)))
+      const finish = await visitor.start(async (session, _, pause) => {
+        session.busy = session.user ?? session.auth.user
+        await visitor.request(takeMessage)
+        await call(session, 'save')
+        await pause()
+        Object.assign(session, { busy: false, role: 'admin' })
+      })
+      await visitor.request(end)
+      await finish()
+      const { user, auth, role } = await visitor.read()
+      expect([user, auth?.user, role]).toEqual([undefined, undefined, undefined])
+    })
+  })
+
+  describe('a logout that clears a nested field lasts', () => {
+    const page: Handler = (session, ...rest) => session.auth.user && takeMessage(session, ...rest)
+
+    it.each<[string, Handler, unknown]>([
+      ['deletes the user', (session) => delete session.auth.user, {}],
+      ['sets the user to null', (session) => (session.auth.user = null), { user: null }],
+      ['empties the object', (session) => (session.auth = {}), {}],
+      ['reads every field', (session) => delete { ...session }.auth.user, {}],
+    ])('if it %s, before or after a page takes a flash message', async (_name, end, auth) => {
+      expect(await race(NESTED, late(end), page)).toEqual({ auth })
+      expect(await race(NESTED, late(page), end)).toEqual({ auth })
+    })
+
+    it('if it sets a new message after a page has taken the old one', async () => {
+      const end = late((session) => delete session.auth.user && Object.assign(session, { message: 'Goodbye' }))
+      expect(await race(NESTED, end, page)).toEqual({ auth: {} })
+    })
+
+    it('if it clears the message too, and a slower page sets that to null', async () => {
+      const end: Handler = (session) => delete session.auth.user && delete session.message
+      const slow = late((session) => session.auth.user && Object.assign(session, { message: null }))
+      expect(await race(NESTED, slow, end)).toEqual({ auth: {}, message: null })
+    })
+
+    it('if it has reloaded the session', async () => {
+      const end: Handler = async (session, request, pause) => {
+        await call(session, 'reload')
+        await pause()
+        delete request.session.auth.user
+      }
+      expect(await race(NESTED, end, page)).toEqual({ auth: {} })
+    })
+
+    it('if the flash message is in the same object', async () => {
+      const initial = { auth: { user: 'ada', message: 'Saved', theme: 'dark' } }
+      const slow = late((session) => delete session.auth.message)
+      expect(await race(initial, slow, (session) => delete session.auth.user)).toEqual({ auth: { theme: 'dark' } })
+    })
+  })
+
+  describe('a nested removal', () => {
+    it("doesn't undo a top-level logout", async () => {
+      const slow = late((session) => session.user && delete session.flash.info)
+      expect(await race({ user: 'ada', flash: { info: 'Saved' } }, slow, logOut)).toEqual({ flash: {} })
+    })
+
+    it("doesn't complete another user's second factor", async () => {
+      const initial = { user: 'bob', mfa: { pending: true }, message: 'Enter your code' }
+      const slow = late((session) => session.user === 'bob' && delete session.mfa.pending)
+      const fast: Handler = (session) => Object.assign(session, { user: 'ada', mfa: { pending: true }, message: null })
+      expect(await race(initial, slow, fast)).toEqual({ user: 'ada', mfa: { pending: true }, message: null })
+    })
+
+    it("isn't stored without the rest of its save", async () => {
+      const slow = late((session) => {
+        delete session.cart.tea
+        session.saved = `tea, after "${session.message}"`
+      })
+      expect(await race({ cart: { tea: 1 }, message: 'Saved' }, slow, takeMessage)).toEqual({ cart: { tea: 1 } })
+    })
+  })
+
+  it('keeps the longer lifetime that another request has given the cookie', async () => {
+    const visitor = await visit()
+    const remember: Handler = (session) => delete session.pending && Object.assign(session.cookie, { maxAge: MONTH })
+    await visitor.race({ pending: true }, late(addToCart), remember)
+    await visitor.request((session) => expect(session.cookie.originalMaxAge).toBeGreaterThan(MONTH - 60_000))
+  })
+
+  describe('a connection that keeps its session after the response, as a WebSocket does', () => {
+    async function connect() {
+      const visitor = await visit()
+      await visitor.request((session) => Object.assign(session, ADA, { count: 0, theme: 0, seen: 0 }))
+      let kept: Fields = {}
+      await visitor.request((session) => (kept = session))
+      const receive = () => call(Object.assign(kept, { count: kept.user && kept.count + 1, seen: 'socket' }), 'save')
+      return { visitor, receive }
+    }
+
+    it("stores five saves after another request has cleared a flash message, and keeps that request's changes", async () => {
+      const { visitor, receive } = await connect()
+      await receive()
+      await visitor.request(takeMessage)
+      for (let count = 2; count <= 6; count++) {
+        await visitor.request((session) => Object.assign(session, { theme: count, seen: 'page' }))
+        await receive()
+        expect(await visitor.read()).toEqual({ user: 'ada', count, theme: count, seen: 'socket' })
+      }
+    })
+
+    it('stores nothing after a logout', async () => {
+      const { visitor, receive } = await connect()
+      await visitor.request(takeMessage)
+      await receive()
+      await visitor.request(logOut)
+      for (let left = 5; left > 0; left--) await receive()
+      expect(await visitor.read()).toEqual({ count: 1, theme: 0, seen: 'socket' })
+    })
+  })
+}
+
+export async function microtasks(count: number): Promise<void> {
+  for (let left = count; left > 0; left--) await Promise.resolve()
+}
