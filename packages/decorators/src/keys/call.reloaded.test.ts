@@ -60,26 +60,27 @@ it.each([
   expect([await find('7', 'a'), await find('7', 'b')]).toEqual(['a', 'b'])
 })
 
-describe('the warning about passing a cached function to Array.map', () => {
+describe('passing a cached function to Array.map', () => {
   it.each([
-    ['bound one', '(async function one(id) { return 1 }).bind(null)'],
-    ['bound two', '(async function two(id, options) { return 1 }).bind(null)'],
-    ['wrapper', 'async function wrapper(...args) { return 1 }'],
-  ])('is emitted once for %s, whose keys keep all arguments', async (name, source) => {
+    '(async function one(id) { return 1 }).bind(null)',
+    '(async function two(id, options) { return 1 }).bind(null)',
+    'async function wrapper(...args) { return 1 }',
+  ])('keeps all arguments in the keys of %j, and invalidating an element reaches them', async (source) => {
     const cache = new TTLCache()
     const find = withCache(cache, { namespace: 'user' })(evaluate(source))
     await Promise.all(['7', '8'].map(find))
     expect([...cache.sync.keys()].sort()).toEqual(['user:("7","0",["7","8"])', 'user:("8","1",["7","8"])'])
-    expect(warnings).toEqual([expect.stringMatching(`${name}.*'user'.*index`)])
+    await find.invalidate('7')
+    expect([[...cache.sync.keys()], warnings]).toEqual([['user:("8","1",["7","8"])'], []])
   })
 
-  it("isn't emitted with a key function, for three declared parameters, or for other calls", async () => {
-    const rest = evaluate('async function rest(...args) { return 1 }')
-    await Promise.all(['7'].map(withCache(new TTLCache(), { key: (id) => id })(rest)))
-    await Promise.all(['7'].map(withCache(new TTLCache())(evaluate('async function all(id, i, ids) { return 1 }'))))
-    await withCache(new TTLCache())(rest)('7', 0, ['8'])
-    await withCache(new TTLCache())(rest)(undefined, 10, [])
-    expect(warnings).toEqual([])
+  it("isn't assumed for other calls with three arguments", async () => {
+    const cache = new TTLCache()
+    const find = withCache(cache)(evaluate('async function rest(...args) { return 1 }'))
+    await find('7', 0, ['8'])
+    await find(undefined, 10, [])
+    await Promise.all([find.invalidate('7'), find.invalidate(undefined)])
+    expect(cache.getStats().items).toBe(2)
   })
 })
 
