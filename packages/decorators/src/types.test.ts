@@ -1,7 +1,7 @@
 /** Code that must compile and code that must not. `tsc` checks this file, and the test runner runs it. */
 import { type Cache, type StandardSchema, TTLCache } from '@mtaio/core'
 import { describe, expect, expectTypeOf, it } from 'vitest'
-import { type Cached, cacheEvict, cachePut, type WithCacheOptions, withCache } from './index.js'
+import { type Cached, cacheEvict, cachePut, memoize, type WithCacheOptions, withCache } from './index.js'
 
 interface User {
   id: number
@@ -18,6 +18,24 @@ const users = new TTLCache<User>()
 async function findUser(id: number, _options?: { deep: boolean }): Promise<User> {
   return { id, name: `user ${id}` }
 }
+
+describe('loadMany', () => {
+  it("takes the function's IDs and other arguments, and must return its results", async () => {
+    const find = memoize(new TTLCache(), findUser, {
+      loadMany: async (ids, options) => {
+        expectTypeOf(ids).toEqualTypeOf<number[]>()
+        expectTypeOf(options).toEqualTypeOf<{ deep: boolean } | undefined>()
+        return (await Promise.all(ids.map((id) => findUser(id)))).map((user) => [user.id, user])
+      },
+    })
+    expectTypeOf(await find(7)).toEqualTypeOf<User>()
+    memoize(new TTLCache(), findUser, { loadMany: () => new Map<string, User>() })
+    // @ts-expect-error: a name isn't a user
+    memoize(new TTLCache(), findUser, { loadMany: async (ids) => ids.map((id) => [id, 'Ada']) })
+    // @ts-expect-error: rows aren't pairs
+    memoize(new TTLCache(), findUser, { loadMany: (ids) => Promise.all(ids.map((id) => findUser(id))) })
+  })
+})
 
 describe('the type of a wrapped function', () => {
   it('is inferred from an arrow function', async () => {

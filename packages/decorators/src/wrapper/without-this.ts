@@ -6,8 +6,14 @@ import { CacheConfigError } from '@mtaio/exceptions'
 import { isPlainObject } from '../keys/plain-objects.js'
 import { nameOf } from '../messages.js'
 import type { Subject } from '../names/members.js'
+import type { AnyFunction } from '../types.js'
 
-export async function callWithoutThis(subject: Subject, self: object, args: unknown[]): Promise<unknown> {
+export async function callWithoutThis(
+  subject: Subject,
+  fn: AnyFunction,
+  self: object,
+  args: unknown[],
+): Promise<unknown> {
   let refusal: CacheConfigError | undefined
   const refuse = (): never => {
     refusal ??= new CacheConfigError(
@@ -24,10 +30,10 @@ export async function callWithoutThis(subject: Subject, self: object, args: unkn
     getOwnPropertyDescriptor: refuse,
   }
   // `instanceof` reads only the prototype. For a plain object, the proxy gives the right answer anyway.
-  if (!isPlainObject(self) && !isSpy(subject.original)) traps.getPrototypeOf = refuse
+  if (!isPlainObject(self) && !isSpy(fn)) traps.getPrototypeOf = refuse
   const trap = new Proxy({}, traps)
   try {
-    const result = await subject.original.apply(trap, args)
+    const result = await fn.apply(trap, args)
     // The function may have caught the refusal, and returned a fallback that mustn't be cached.
     return refusal === undefined ? result : refuse()
   } catch (error) {
@@ -37,7 +43,7 @@ export async function callWithoutThis(subject: Subject, self: object, args: unkn
     throw error
   } finally {
     // A spy records its `this`, and Sinon reads that later to describe the call, as in a failed assertion.
-    if (isSpy(subject.original)) for (const name of Object.keys(traps)) Reflect.deleteProperty(traps, name)
+    if (isSpy(fn)) for (const name of Object.keys(traps)) Reflect.deleteProperty(traps, name)
   }
 }
 
