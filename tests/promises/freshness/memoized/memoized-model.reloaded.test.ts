@@ -1,6 +1,7 @@
 /**
  * Runs seeded programs against an uncached twin. A catalog has tenants, subclasses, an override, both forms of each
  * writer, and several spellings of each call. It runs as two minified builds in two processes, whose calls may overlap.
+ * Each process may have its own `version`, and the reader may have `loadMany`.
  * Every read must equal the twin's, unless the program is refused.
  */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
@@ -45,7 +46,7 @@ function build(name: string, order: <V>(items: V[]) => V[]): Start {
           this.tenant = tenant
           if (form === 'field') this.find = wrap(reading, async (query) => db.send(this.row(query)))
         }
-        row(query) { return [this.tenant, this.role, describe(query), db.read(this.tenant, idOf(query))].join() }
+        row(query) { return [reading.version, this.tenant, this.role, describe(query), db.read(this.tenant, idOf(query))].join() }
         show(query) { return this.row(query) }
         write(query) { db.write(this.tenant, idOf(query)) }
         @asMethod async find(query) { return db.send(this.row(query)) }
@@ -98,6 +99,10 @@ interface Program {
   readonly reading: object
   readonly writing: object
   readonly form?: 'wrapped' | 'field'
+  /** The reader's `version` in each process. */
+  readonly versions?: readonly (number | undefined)[]
+  /** Whether the reader has `loadMany`. All its calls then take an ID. */
+  readonly hasBatches?: boolean
 }
 type Start = (library: object, cache: Cache, db: object, program: Program) => Application
 
@@ -143,6 +148,7 @@ const steps = fc.array(
       { arbitrary: fc.constant('find'), weight: 6 },
       { arbitrary: fc.constantFrom(...WRITES), weight: 2 },
       { arbitrary: fc.constant('overlap'), weight: 1 },
+      { arbitrary: fc.constant('list'), weight: 1 },
     ),
     overlap: fc.record({
       slow: fc.constantFrom(...SLOW_ACTIONS),
@@ -160,6 +166,11 @@ const steps = fc.array(
   { minLength: 60, maxLength: 60 },
 )
 type Step = typeof steps extends fc.Arbitrary<(infer S)[]> ? S : never
+
+const version = fc.constantFrom(undefined, 1, 2)
+const features = fc.record({ versions: fc.tuple(version, version), hasBatches: fc.boolean() })
+/** `loadMany` leaves this row out, so the function has to load it. */
+const OMITTED_ID = '2'
 
 const keyThis = (self: { tenant: string }): string => self.tenant
 const namespace = 'Products.find'
@@ -186,21 +197,27 @@ async function run(caches: Cache[], program: Program, calls: readonly Step[]): P
     },
     write: (tenant: string, id: unknown) => versions.set(`${tenant} ${id}`, db.read(tenant, id) + 1),
     /** Delivers a row that has been read, after any hold on it has ended. */
-    async send(row: string): Promise<string> {
+    async send<Row>(row: Row): Promise<Row> {
       const wait = hold
       hold = undefined
       await wait?.()
       return row
     },
   }
-  const processes = caches.map((cache, index) => BUILDS[index]!(decorators, cache, db, program))
+  function loadMany(this: Service, ids: unknown[]) {
+    return db.send(ids.filter((id) => `${id}` !== OMITTED_ID).map((id) => [`${id}`, this.show(id)]))
+  }
+  const processes = caches.map((cache, index) => {
+    const added = { version: program.versions?.[index], loadMany: program.hasBatches ? loadMany : undefined }
+    return BUILDS[index]!(decorators, cache, db, { ...program, reading: { ...program.reading, ...added } })
+  })
   const services = new Map<string, Service>()
   const callOf = ({ process, type, tenant, id, spelling }: Step): [Service, unknown] => {
     const application = processes[process % processes.length]!
     const classIndex = type % application.classes.length
     const name = [process % processes.length, classIndex, tenant].join()
     if (!services.has(name)) services.set(name, new application.classes[classIndex]!(tenant))
-    const family = FAMILIES[id]!
+    const family = FAMILIES[program.hasBatches ? 0 : id]!
     return [services.get(name)!, family[spelling % family.length]!(id, application)]
   }
   const write = async (action: string, [service, query]: [Service, unknown]): Promise<void> => {
@@ -233,9 +250,16 @@ async function run(caches: Cache[], program: Program, calls: readonly Step[]): P
     const newer = await startHeld(() => write(step.overlap.write, callOf({ ...step, ...step.overlap })))
     for (const finish of step.overlap.endsFirst === 'older' ? [older, newer] : [newer, older]) await finish()
   }
+  /** Reads every row at once, for several steps' processes, classes, tenants, and spellings. */
+  const list = async (callers: readonly Step[]): Promise<void> => {
+    const reads = callers.flatMap((caller) => FAMILIES.map((_, id) => callOf({ ...caller, id })))
+    const found = await Promise.all(reads.map(([service, query]) => service.find!(query)))
+    expect(found).toEqual(reads.map(([service, query]) => service.show(query)))
+  }
   for (const [index, step] of calls.entries()) {
     const [service, query] = callOf(step)
     if (step.action === 'overlap') await overlap(step)
+    else if (step.action === 'list') await list(calls.slice(index, index + 4))
     else if (step.action !== 'find') await write(step.action, [service, query])
     const before = queries
     const found = await service.find!(query)
@@ -270,10 +294,10 @@ it.each([
   ['createCache', 'a wrapped function'],
   ['SQLite', 'keyThis on both'],
 ])("on %s, with %s, every read equals the twin's, and repeated reads hit", async (backend, name) => {
-  const property = fc.property(steps, async (program) => {
+  const property = fc.property(steps, features, async (program, drawn) => {
     const caches = BACKENDS[backend]!()
     try {
-      await run(caches, PROGRAMS[name]!, program)
+      await run(caches, { ...PROGRAMS[name]!, ...drawn }, program)
     } finally {
       for (const cache of caches) await cache.close()
     }
@@ -324,6 +348,15 @@ describe.each(Object.keys(BACKENDS))('on %s', (backend) => {
       for (const cache of caches) await cache.close()
     }
   })
+})
+
+it.each(Object.keys(SWEEPS))("with two versions and loadMany, reads equal the twin's after %s", async (name) => {
+  const caches = BACKENDS.SQLite!()
+  try {
+    await run(caches, { ...PROGRAMS['keyThis on both']!, versions: [1, 2], hasBatches: true }, SWEEPS[name]!)
+  } finally {
+    for (const cache of caches) await cache.close()
+  }
 })
 
 it.each([
