@@ -64,6 +64,31 @@ describe.each([ONE_SERVER, TWO_REPLICAS])('two forced loads on $name', (deployme
     }))
 })
 
+describe.each([ONE_SERVER, TWO_REPLICAS])("a forced load that deletes another load's value on $name", (deployment) => {
+  /** Starts two forced loads, and stores an ordinary one. The first misses a deletion that's dated before its ticket. */
+  async function beginAroundDeletion({ testbed, cache, other, newClient }: Scenario) {
+    const [deleter, third] = [newClient(), newClient()]
+    await Promise.all([cache, other, deleter, third].map((client) => client.get('key')))
+    for (const node of testbed.nodes) delayCommands(node, ENTRY_WRITE, 30, { times: 1 })
+    const deleting = deleter.delete('key')
+    await testbed.sleep(15)
+    const earlier = await beginLoad(cache, 'key', FORCE)
+    await deleting
+    const later = await beginLoad(other, 'key', FORCE)
+    await third.getOrSet('key', () => 'ordinary')
+    return { earlier, later }
+  }
+
+  it("doesn't discard the result of a later forced load", () =>
+    inScenario(deployment, async (scenario) => {
+      const { earlier, later } = await beginAroundDeletion(scenario)
+      await earlier.finish('earlier')
+      expect(await scenario.newClient().get('key')).toBeUndefined()
+      await later.finish('later')
+      expect(await scenario.newClient().get('key')).toBe('later')
+    }))
+})
+
 describe.each([ONE_SERVER, TWO_REPLICAS, REDIS_CLUSTER])(
   'two forced loads that call setTags on $name',
   (deployment) => {

@@ -18,8 +18,10 @@ import { Flag } from '../../format/script-arguments.js'
 import {
   compareVersions,
   copyVersion,
+  incrementedVersionOf,
   isLoadedOver,
   kindOf,
+  loadedVersionOf,
   newest,
   successorOf,
   type Version,
@@ -142,19 +144,33 @@ export async function storeForced(
       }
       const kind = await servers.fillInOrder({ space, name, version, make }, call)
       if (kind !== 'changed') return kind
-    } else if (kindOf(expected) === 'expiry') {
-      // Delete as an ordinary load stores, so that a forced load that began after the `expire` can still replace this.
+    } else {
+      const version = replaceableVersionOf(found, later, random)
+      if (version === undefined) break
       const make = (own: Version): Write => deletionFor(servers, load)(own, expected)
-      const version = successorOf(expected, random(), 'fill')
       const kind = await servers.fillInOrder({ space, name, version, make }, call)
       if (kind === 'stored') return 'changed'
-    } else break
+    }
     // A read could spread a result that's about to be rolled back, so it may only copy a record that stays.
     const request = { space, name, key: space.keyOf(name), tags: tagsReadBy(found), isThorough: true }
     later = await servers.readRecord({ ...request, isPassive: verdict !== 'keep' }, call)
   }
   await overwrite(servers, space, name, DELETION, call)
   return 'changed'
+}
+
+/**
+ * Returns a version with which to delete the record in `later` as an ordinary load would replace it, or `undefined` if
+ * the deletion needs a fresh one. A fresh version looks like a user's `delete`, so it would also discard the result of a
+ * forced load that began after this one.
+ */
+function replaceableVersionOf(found: RedisLookup, later: RedisLookup, random: () => number): Version | undefined {
+  const { version, record } = later
+  const kind = kindOf(version)
+  if (kind === 'expiry') return successorOf(version, random(), 'fill')
+  if ((kind !== 'load' && kind !== 'raised-load') || (record !== undefined && isGap(record.bytes))) return undefined
+  // Dating the tombstone just after the ticket keeps an earlier forced load from replacing it.
+  return loadedVersionOf(version, incrementedVersionOf(found.ticket!, found.ticket!), random())
 }
 
 function deletionFor(servers: Servers, { space, name }: ReadKey): WriteFor {
