@@ -40,3 +40,8 @@ export function fieldsOf(reply: Reply | undefined): Map<string, string> {
     for (let i = 0; i + 1 < reply.length; i += 2) fields.set(textOf(reply[i]), textOf(reply[i + 1]))
   return fields
 }
+
+/** Returns a field of the reply to INFO, or `undefined` if there's none with that name. */
+export function infoFieldOf(info: string, name: string): string | undefined {
+  return new RegExp(`^${name}:(\\w+)`, 'm').exec(info)?.[1]
+}
