@@ -82,8 +82,6 @@ const LEFT_OUT: Record<string, string> = {
   'withCache.allowUndefined': 'it is no option there: a function may always return undefined',
   'constructor.namespace': 'it only spells the keys',
   'constructor.classes': 'it only converts values',
-  'constructor.copyOnRead': 'no call in a history changes its result',
-  'constructor.resolveQueuedInvalidations': 'a history counts a removal as done once its call has resolved',
   'constructor.enabled': 'a cache that stores nothing has no history',
   'constructor.clock': 'every history has its virtual one',
 }
