@@ -115,12 +115,12 @@ export class Receipt {
     if (!this.isSettled()) return this.#writeSoon()
     // The server has made up for what it lost, so its older receipt mustn't be taken for another loss.
     if (this.#found !== undefined) this.#written.count = Math.min(this.#written.count, this.#found.count)
-    const [count, connection] = [this.#count, this.#connection]
+    const [count, connection, at] = [this.#count, this.#connection, this.#now]
     if (count === this.#written.count) return
     const error = await this.#send(['SET', this.#key, String(count), 'PX', String(KEPT_FOR + MIN_TTL)])
     if (connection !== this.#connection) return
     if (error === undefined) {
-      this.#written = { count, at: this.#now }
+      this.#written = { count, at }
       this.#found = undefined
     } else if (isTransient(error)) {
       this.onUnreachable()
