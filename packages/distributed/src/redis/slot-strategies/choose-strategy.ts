@@ -5,6 +5,7 @@
 
 import type { SlotStrategyChoice } from '../per-server/slot-strategy.js'
 import type { ReplicaSet } from '../replicas/replica-set.js'
+import { convertMovedData } from './moves/convert.js'
 import { SlottedStrategy } from './slotted-strategy.js'
 import { UnslottedStrategy } from './unslotted-strategy.js'
 
@@ -16,6 +17,12 @@ export function chooseSlotStrategy(replicas: ReplicaSet): SlotStrategyChoice {
     // This is a getter because the transport only detects hash slots once a server has replied.
     get current() {
       return transport.isSlotted ? slotted : single
+    },
+    convertMovedData(serverId, onStep) {
+      const [from, to] = transport.isSlotted ? [single, slotted] : [slotted, single]
+      // The address may have turned out to be one of several that lead to the same cluster or master.
+      const server = replicas.byId(serverId) ?? replicas.all[0]!
+      return convertMovedData({ replicas, server, from, to, onStep })
     },
   }
 }
