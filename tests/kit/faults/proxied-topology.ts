@@ -42,6 +42,11 @@ export class ProxiedTopology {
     return this.proxies.map(addressOf)
   }
 
+  /** Sets each server's one-way latency, in ms. */
+  delay(latencies: readonly number[]): void {
+    for (const [index, proxy] of this.proxies.entries()) proxy.delay = latencies[index] ?? 0
+  }
+
   /** Resets every open connection. New ones work. */
   reset(): void {
     for (const proxy of this.proxies) proxy.reset()

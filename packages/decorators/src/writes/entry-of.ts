@@ -1,13 +1,18 @@
-/** `entryOf` names a memoized call for a writer. The reader computes the cache and key, so the two can't disagree. */
-import { isPromise } from '@mtaio/core/engine'
+/**
+ * `entryOf` names a memoized call for a writer. The reader computes the cache and key, so the two can't disagree.
+ * `entriesTagged` names the results whose calls the writer can't list.
+ */
+import type { Cache } from '@mtaio/core'
+import { isPromise, tagsOf } from '@mtaio/core/engine'
 import { CacheConfigError } from '@mtaio/exceptions'
 import { nameOf } from '../messages.js'
 import { membersAt } from '../names/members.js'
 import { sharedState } from '../shared-state.js'
 import type { AnyFunction } from '../types.js'
-import type { Decorated } from '../wrapper/decorated.js'
+import { checkCache, type Decorated } from '../wrapper/decorated.js'
 import { memoizedIn, readersBehind } from '../wrapper/find-memoized.js'
-import type { CallOf, MemberIn, NamedEntry, ResultOfCall } from './entry-types.js'
+import type { CallOf, MemberIn, NamedEntries, NamedEntry, ResultOfCall } from './entry-types.js'
+import { isMocked } from './mocks.js'
 
 /** What a `NamedEntry` really holds. */
 export interface NamedCall {
@@ -15,6 +20,8 @@ export interface NamedCall {
   readonly readers: readonly Decorated[]
   readonly self: unknown
   readonly args: unknown[]
+  /** What `entriesTagged` names. It has no readers, and neither has the call of a mock. */
+  readonly tagged?: { readonly cache: Cache; readonly tags: readonly string[] }
 }
 
 /** All the entries, and those that the running writer's callback has created. */
@@ -31,7 +38,8 @@ const entries = sharedState<{ readonly all: WeakSet<object>; ofCallback?: NamedC
  *
  * Pass optional arguments too, because each value has its own result. To remove them all, use a tag.
  *
- * @throws `CacheConfigError` if the function or method isn't memoized.
+ * @throws `CacheConfigError` if the function or method isn't memoized. A mock from Vitest, Jest, or `node:test` is
+ *   accepted, and names nothing.
  * @example
  * const findUser = memoize(cache, (id: number) => db.findUser(id), { namespace: 'findUser' })
  * const renameUser = cacheEvict((_self, id: number) => entryOf(findUser, id))(
@@ -44,8 +52,34 @@ export function entryOf<O extends object, M extends MemberIn<O>>(
 ): NamedEntry<ResultOfCall<O, M>>
 export function entryOf(target: object, ...call: unknown[]): unknown {
   const own = readersBehind(target)
-  const named =
-    own[0]?.isMethod === false ? { readers: own, self: undefined, args: call } : callOnInstance(target, call)
+  return noted(
+    own[0]?.isMethod === false ? { readers: own, self: undefined, args: call } : callOnInstance(target, call),
+  )
+}
+
+/**
+ * Names every entry in `cache` that has one of the tags, for `cacheEvict`. Use it for results whose calls you can't
+ * list, such as the pages of a search.
+ *
+ * @param cache - The cache or namespace that holds the entries.
+ * @param tags - Tags, or arrays of them.
+ * @throws `CacheConfigError` if `cache` isn't a cache, or a tag isn't a non-empty string.
+ * @example
+ * const findUser = memoize(cache, (id: number) => db.findUser(id), { namespace: 'findUser' })
+ * const renameUser = cacheEvict((_self, id: number) => [entryOf(findUser, id), entriesTagged(cache, 'users')])(
+ *   async (id: number, name: string) => db.rename(id, name),
+ * )
+ */
+export function entriesTagged(cache: Cache<any, any>, ...tags: Tags): NamedEntries
+export function entriesTagged(cache: Cache, ...tags: Tags): unknown {
+  checkCache(cache, 'entriesTagged')
+  if (tags.length === 0) throw new CacheConfigError("entriesTagged needs a tag, as in entriesTagged(cache, 'users')")
+  return noted({ readers: [], self: undefined, args: [], tagged: { cache, tags: tagsOf(tags.flat()) } })
+}
+
+type Tags = readonly (string | readonly string[])[]
+
+function noted(named: NamedCall): NamedCall {
   entries.all.add(named)
   entries.ofCallback?.push(named)
   return named
@@ -54,10 +88,12 @@ export function entryOf(target: object, ...call: unknown[]): unknown {
 function callOnInstance(self: object, [member, ...args]: unknown[]): NamedCall {
   const stacked = readersBehind(memoizedIn(Object(self), member as PropertyKey | AnyFunction))
   const name = stacked[0]?.member
+  // A mock caches nothing, so it has no results to remove.
+  if (stacked.length === 0 && isMocked(Object(self), member)) return { readers: [], self, args }
   if (stacked.length === 0 || (name !== undefined && !(name in Object(self)))) {
     throw new CacheConfigError(
       "entryOf needs a memoized function, or an instance and a method that has @withCache, as in entryOf(self, 'find', " +
-        'id). If this is a mock, use the real class, and replace the method with a spy',
+        "id). If this is a test's stub, give it a mock function, as in { find: vi.fn() }, or spy on the real class",
     )
   }
   const declared = membersAt<Decorated>(self).filter((each) => each.keepsResults && each.member === name)
@@ -91,11 +127,16 @@ export function namedCallsOf(writer: Decorated, callback: () => unknown): NamedC
   const forgotten = created.find((call) => !calls.has(call))
   if (forgotten !== undefined) {
     throw new CacheConfigError(
-      `the callback of ${nameOf(writer)} doesn't return its entryOf for ${nameOf(forgotten.readers[0]!)}, so that result ` +
+      `the callback of ${nameOf(writer)} doesn't return its ${describe(forgotten)}, so that result ` +
         'would stay cached: return them all in an array, and call entryOf only for the results that change',
     )
   }
   return returned
+}
+
+function describe({ readers: [reader], tagged }: NamedCall): string {
+  if (tagged !== undefined) return 'entriesTagged'
+  return `entryOf for ${reader === undefined ? 'a mock' : nameOf(reader)}`
 }
 
 function isNamedCall(value: unknown): value is NamedCall {
