@@ -152,6 +152,15 @@ describe('shortcuts', () => {
     expect(advise(cache).requests).toBe(5)
   })
 
+  it('serve calls outside loaders with inheritTags', async () => {
+    const cache = new TTLCache({ inheritTags: true })
+    const find = memoize(cache, async (id: number, locale: string) => id + locale)
+    for (let pass = 0; pass < 2; pass++) await find(1, 'en')
+    const byKey = spyOnKeys(cache)
+    expect(await find(1, 'en')).toBe('1en')
+    expect(byKey).not.toHaveBeenCalled()
+  })
+
   it("don't hide a hit from the parent entry that inherits its tags", async () => {
     const cache = new TTLCache({ inheritTags: true })
     const find = memoize(cache, async (id: number) => id)
