@@ -31,13 +31,14 @@ function build(name: string, order: <V>(items: V[]) => V[]): Start {
   const roles = order(['Admin', 'Guest']).map((role) => `const ${role}Role = ['${role}']`)
   const queries = order(['Short', 'Long']).map((type) => `class ${type} { constructor(id) { this.id = id } }`)
   const source = `
-    module.exports = ({ withCache, cachePut, cacheEvict, cachedMethod, entryOf }, cache, db, { reading, writing, form = 'method' }) => {
+    module.exports = ({ withCache, cachePut, cacheEvict, cachedMethod, entryOf, entriesTagged }, cache, db, { reading, writing, form = 'method' }) => {
       ${[...roles, ...queries].join('\n')}
       const describe = (query) => query instanceof Short ? 'short' : query instanceof Long ? 'long' :
         typeof query === 'object' ? Object.keys(query) + typeof query.id + query.viewer : typeof query
       const idOf = (query) => query.id ?? query
       const key = (query) => query
       const entry = (self, query) => entryOf(self, 'find', query)
+      const tagged = (self, query) => reading.tags ? entriesTagged(cache, reading.tags(query)) : entry(self, query)
       const asMethod = form === 'method' ? withCache(cache, reading) : () => undefined
       const wrap = (options, fn) => withCache(cache, options)(fn)
       class Products {
@@ -64,6 +65,8 @@ function build(name: string, order: <V>(items: V[]) => V[]): Start {
         @cachePut(entry) async putEntry(query) { this.write(query); return db.send(this.row(query)) }
         @cachePut(entry) async putFoundEntry(query) { this.write(query); return this.find(query) }
         @cacheEvict(entry) async failEntry(query) { this.write(query); throw 'failed' }
+        @cacheEvict((self, query) => [tagged(self, query), entry(self, 'other')]) async evictTagged(query) { this.write(query); return this.find(query) }
+        @cacheEvict(tagged) async failTagged(query) { this.write(query); throw 'failed' }
 
         async invalidate(query) { this.write(query); await cachedMethod(this, 'find').invalidate(query) }
         async refresh(query) { this.write(query); return cachedMethod(this, 'find').refresh(query) }
@@ -136,12 +139,13 @@ const FAMILIES: ((id: number, application: Application) => unknown)[][] = [
 const WRITES = [
   ...['evict', 'put', 'putFound', 'fail', 'all', 'failAll'],
   ...['evictEntry', 'evictEntries', 'create', 'putEntry', 'putFoundEntry', 'failEntry'],
+  ...['evictTagged', 'failTagged'],
   ...['invalidate', 'refresh'],
 ]
 /** These read a row before they store it, so they can be held in between while a newer one is written. */
 const SLOW_ACTIONS = ['put', 'putEntry', 'refresh', 'reload']
 /** These return the reader's result, which must already reflect their write. */
-const READING_ACTIONS = ['putFound', 'putFoundEntry', 'refresh']
+const READING_ACTIONS = ['putFound', 'putFoundEntry', 'evictTagged', 'refresh']
 const steps = fc.array(
   fc.record({
     action: fc.oneof(
@@ -272,6 +276,10 @@ async function run(caches: Cache[], program: Program, calls: readonly Step[]): P
 const tenants = { namespace, keyThis }
 const PROGRAMS: Record<string, Program> = {
   'keyThis on both': { reading: tenants, writing: tenants },
+  'a tag for each row': {
+    reading: { ...tenants, tags: (query: any) => [`row:${query.id ?? query}`] },
+    writing: tenants,
+  },
   'no keyThis': { reading: { namespace }, writing: { namespace } },
   'a wrapped function': { reading: tenants, writing: tenants, form: 'wrapped' },
   'keyThis only on the reader': { reading: tenants, writing: { namespace } },
@@ -293,6 +301,8 @@ it.each([
   ['createCache', 'keyThis on both'],
   ['createCache', 'a wrapped function'],
   ['SQLite', 'keyThis on both'],
+  ['TTLCache', 'a tag for each row'],
+  ['SQLite', 'a tag for each row'],
 ])("on %s, with %s, every read equals the twin's, and repeated reads hit", async (backend, name) => {
   const property = fc.property(steps, features, async (program, drawn) => {
     const caches = BACKENDS[backend]!()
