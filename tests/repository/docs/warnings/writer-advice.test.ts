@@ -111,8 +111,8 @@ describe("the memoization guide's writers", () => {
   })
 
   it('remove and create evict their rows and the list, and leave other rows cached', async () => {
-    const { users, load, findUser, listUsers } = setUp()
-    const names = { users, findUser, listUsers, crypto: { randomUUID: () => 'new' } }
+    const { cache, users, load, findUser, listUsers } = setUp()
+    const names = { cache, users, findUser, listUsers, crypto: { randomUUID: () => 'new' } }
     const { Accounts } = await runRecipe(blockWith(MEMOIZATION, 'class Accounts'), names)
     const readAll = async () => [
       await listUsers(),
