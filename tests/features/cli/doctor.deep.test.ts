@@ -55,7 +55,7 @@ async function healthyServer() {
 describe.runIf(requireRedis())('doctor on a hosted service', () => {
   it('lists the Lua libraries that the service lacks', async () => {
     const { scripts } = await doctor(urlOf(await startWithoutLuaLibraries('struct', 'bit')))
-    expect(scripts).toMatch(/^problem: the server's Lua lacks struct.pack, struct.unpack, bit.band, .*writes fail/)
+    expect(scripts).toMatch(/^problem: the server's Lua lacks struct.pack, struct.unpack, bit.bxor, .*writes fail/)
     expect((await doctor(urlOf(await startWithoutLuaLibraries('bit')))).scripts).not.toMatch(/struct/)
   })
 
