@@ -10,7 +10,12 @@ import type { NodeEngine } from '../../../packages/distributed/src/embedded/engi
 import type { RequestReader } from '../../../packages/distributed/src/embedded/protocol.js'
 import { type ParsedOperation, ScriptRun } from '../../../packages/distributed/src/embedded/script-run.js'
 import { isTombstone } from '../../../packages/distributed/src/redis/format/envelope.js'
-import { Flag, Opcode, ScriptStatus } from '../../../packages/distributed/src/redis/format/script-arguments.js'
+import {
+  Atomicity,
+  Flag,
+  Opcode,
+  ScriptStatus,
+} from '../../../packages/distributed/src/redis/format/script-arguments.js'
 import { APPLY, INCREMENT } from '../../../packages/distributed/src/redis/format/scripts.js'
 import {
   type Command,
@@ -97,14 +102,11 @@ class RefusingRun {
 
   /** Returns whether the value may be stored. `part` is the index of its key in the request. */
   admits(request: RequestReader, part: number, value: Uint8Array): boolean {
-    const { engine, command } = this
+    const { command } = this
     this.isPostponing = false
     if (this.refusal === 'MISCONF') throw new Refused()
     if (command[1] === APPLY.sha1) return this.#admitsInPlan(request, part, value)
-    // Updating an existing counter replaces its value, which needs no memory. With `touch`, it's the script's only
-    // write.
-    const slot = command[1] === INCREMENT.sha1 ? engine.find(request, part) : -1
-    if (slot >= 0 && (command.at(-1) === 'touch' || isSameCounter(engine.store.valueOf(slot), value))) this.free()
+    if (command[1] === INCREMENT.sha1) return this.#admitsCounter(request, part, value)
     if (!this.#hasWritten) throw new Refused()
     return true
   }
@@ -118,24 +120,42 @@ class RefusingRun {
     return answers.map((answer, place) => (this.#postponed.has(place) ? ScriptStatus.full : answer))
   }
 
+  #admitsCounter(request: RequestReader, part: number, value: Uint8Array): boolean {
+    const { engine, command } = this
+    this.#script ??= new ScriptRun(request, Number(command[2]), engine)
+    const { operations } = this.#script
+    const operation = operations.find(({ key }) => key === part)
+    const slot = engine.find(request, part)
+    // Updating an existing counter replaces its value, which needs no memory. With `touch`, there are no other writes.
+    if (slot >= 0 && (command.at(-1) === 'touch' || isSameCounter(engine.store.valueOf(slot), value))) this.free()
+    else if (operation !== undefined && operations.length > 1) return this.#postpone(operation)
+    if (!this.#hasWritten) throw new Refused()
+    return true
+  }
+
+  #postpone(operation: ParsedOperation): false {
+    this.#postponed.add(this.#script!.operations.indexOf(operation))
+    this.isPostponing = true
+    return false
+  }
+
   #admitsInPlan(request: RequestReader, part: number, value: Uint8Array): boolean {
     this.#script ??= new ScriptRun(request, Number(this.command[2]), this.engine)
-    const { operations, isAtomic } = this.#script
+    const { operations, atomicity } = this.#script
+    const isAtomic = atomicity === Atomicity.all
     const operation = operations.find(({ key }) => key === part)
     if (operation === undefined) {
       // This write is to a marker. Steps that maintain a marker delete their own key first.
       if (operations.some(({ action }) => action > Opcode.logPrefix)) this.free()
-    } else if (operation.action === Opcode.patch) this.free()
+    } else if (atomicity === Atomicity.each) return this.#postpone(operation)
+    else if (operation.action === Opcode.patch) this.free()
     else if (
       operation.action === Opcode.logPrefix ||
       (isTombstone(value) && (operation.flags & Flag.KEEPS_OLDER) === 0)
     )
       this.force()
-    else if (this.#knowsIsFull && !isAtomic) {
-      this.#postponed.add(operations.indexOf(operation))
-      this.isPostponing = true
-      return false
-    } else if (!this.#hasWritten && (isAtomic ? operation === operations.at(-1) : operations.length === 1))
+    else if (this.#knowsIsFull && !isAtomic) return this.#postpone(operation)
+    else if (!this.#hasWritten && (isAtomic ? operation === operations.at(-1) : operations.length === 1))
       this.#makeRoom(request, operation, value)
     if (!this.#hasWritten) throw new Refused()
     return true
@@ -150,7 +170,8 @@ class RefusingRun {
     const slot = this.engine.find(request, key)
     if (slot < 0) return
     this.#hasWritten = store.valueLength(slot) >= value.length
-    if (this.#hasWritten || (!this.#script!.isAtomic && (flags & Flag.KEEPS_OLDER) === 0)) store.delete(slot)
+    if (this.#hasWritten || (this.#script!.atomicity === Atomicity.none && (flags & Flag.KEEPS_OLDER) === 0))
+      store.delete(slot)
   }
 
   #markersOn(node: DirectNode): Reply[] {
