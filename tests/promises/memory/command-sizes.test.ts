@@ -22,11 +22,11 @@ it('after an early batch of 32, a command holds up to 256 keys', () =>
     expect(new Set(sizesOf(reads))).toEqual(new Set([32, 256, 12]))
   }))
 
-it('the results of a batch load are stored with one command', () =>
+it('an idle server gets the first 32 results of a batch load early, and the rest in one command', () =>
   inScenario(ONE_SERVER, async ({ node, cache }) => {
     const writes = recordCommands(node, WRITE)
-    await cache.getOrSetMany(numbered(40), () => entriesOf(40, 1))
-    expect(sizesOf(writes)).toEqual([40])
+    await cache.getOrSetMany(numbered(100), () => entriesOf(100, 1))
+    expect(sizesOf(writes).sort()).toEqual([32, 68])
   }))
 
 it('a write holds up to 256 KiB', () =>

@@ -1,14 +1,15 @@
 import { describe, expect, it } from 'vitest'
-import { MIN_PAYLOAD_BYTES, withRoomForHeader } from './headroom.js'
+import { LARGE_PAYLOAD_BYTES, withRoomForHeader } from './headroom.js'
 import { ValueCodec } from './value-codec.js'
 
 const codec = new ValueCodec()
-const PAGE = 'é'.repeat(MIN_PAYLOAD_BYTES)
+const PAGE = 'é'.repeat(LARGE_PAYLOAD_BYTES)
 
 describe.each<[string, unknown]>([
-  ['text', PAGE],
-  ['object', { page: PAGE }],
-])('a large %s', (_kind, value) => {
+  ['large text', PAGE],
+  ['large object', { page: PAGE }],
+  ['small object', { page: 'x'.repeat(600) }],
+])('a %s', (_kind, value) => {
   it("isn't copied into its first record", () => {
     const encoded = codec.encode('key', value)
     const record = withRoomForHeader(40, encoded.payload).fill(1, 0, 40)
@@ -26,7 +27,7 @@ describe.each<[string, unknown]>([
     expect(codec.decode('key', { ...encoded, payload: second.subarray(40) })).toEqual(value)
   })
 
-  it.each([0, 512, 513, 70_000])('follows a header of %i bytes', (headerBytes) => {
+  it.each([0, 96, 97, 512, 513, 70_000])('follows a header of %i bytes', (headerBytes) => {
     const encoded = codec.encode('key', value)
     const record = withRoomForHeader(headerBytes, encoded.payload).fill(1, 0, headerBytes)
 
@@ -34,8 +35,19 @@ describe.each<[string, unknown]>([
   })
 })
 
+it("small payloads that share a block of memory don't overwrite each other with their headers", () => {
+  const values = [96, 97, 0, 200].map((headerBytes) => ({ headerBytes, page: 'x'.repeat(600) }))
+  const records = values.map((value) => {
+    const encoded = codec.encode('key', value)
+    const record = withRoomForHeader(value.headerBytes, encoded.payload).fill(1, 0, value.headerBytes)
+    return { ...encoded, payload: record.subarray(value.headerBytes) }
+  })
+
+  expect(records.map((record) => codec.decode('key', record))).toEqual(values)
+})
+
 it("doesn't overwrite the bytes in front of a payload that was read from a server", () => {
-  const reply = Buffer.alloc(2 * MIN_PAYLOAD_BYTES, 7)
+  const reply = Buffer.alloc(2 * LARGE_PAYLOAD_BYTES, 7)
   withRoomForHeader(40, reply.subarray(512)).fill(1, 0, 40)
 
   expect(reply.every((byte) => byte === 7)).toBe(true)

@@ -1,6 +1,6 @@
 /** Helpers for lossless UTF-8 conversion, in which no characters are replaced or dropped. */
 import { isAscii } from 'node:buffer'
-import { allocatePayload, MIN_PAYLOAD_BYTES } from './headroom.js'
+import { allocatePayload, LARGE_PAYLOAD_BYTES } from './headroom.js'
 
 /** From this length on, checking for ASCII and reading it as Latin-1 is faster than decoding it as UTF-8. */
 const WORTH_CHECKING = 1024
@@ -12,7 +12,7 @@ export function isWellFormed(text: string): boolean {
 
 /** Encodes well-formed text as a payload. */
 export function encodeUtf8(text: string): Buffer {
-  if (text.length < MIN_PAYLOAD_BYTES) return Buffer.from(text)
+  if (text.length < LARGE_PAYLOAD_BYTES) return Buffer.from(text)
   const bytes = allocatePayload(Buffer.byteLength(text))
   bytes.write(text)
   return bytes

@@ -1,3 +1,4 @@
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { ProtocolError, RespWriter } from './resp-writer.js'
 
@@ -27,6 +28,34 @@ it('passes on arguments of 4,096 bytes without copying them, and only once', () 
   expect([chunks.includes(copied), chunks.includes(large)]).toEqual([false, true])
   expect(String(Buffer.concat(chunks))).toBe(`*2\r\n$4095\r\n${copied}\r\n$4096\r\n${large}\r\n`)
   expect(Buffer.concat(writer.takeCommands())).toHaveLength(0)
+})
+
+it("never overwrites commands that it has lent, unless they're reclaimed", async () => {
+  const step = fc.record({ size: fc.constantFrom(0, 10, 4095, 4096, 70_000, 1_100_000), isSentAtOnce: fc.boolean() })
+  const property = fc.property(fc.array(step, { maxLength: 12 }), (steps) => {
+    const writer = new RespWriter()
+    const held: [chunks: readonly Uint8Array[], expected: string][] = []
+    for (const [i, { size, isSentAtOnce }] of steps.entries()) {
+      const text = String.fromCharCode(97 + i).repeat(size)
+      writer.command([i % 2 === 0 ? text : Buffer.from(text)])
+      const chunks = writer.takeCommands()
+      held.push([isSentAtOnce ? [Buffer.concat(chunks)] : chunks, `*1\r\n$${size}\r\n${text}\r\n`])
+      if (isSentAtOnce) writer.reclaim()
+    }
+    expect(held.map(([chunks, expected]) => String(Buffer.concat(chunks)) === expected)).not.toContain(false)
+  })
+  await fc.assert(property, { numRuns: 200 })
+})
+
+it('writes the next commands into the memory that it has reclaimed', () => {
+  const writer = new RespWriter()
+  const [first, second] = ['a', 'b'].map((text) => {
+    writer.command([text])
+    const [chunk] = writer.takeCommands()
+    writer.reclaim()
+    return chunk!
+  })
+  expect([second!.buffer === first!.buffer, second!.byteOffset]).toEqual([true, first!.byteOffset])
 })
 
 it.each([0, 30])('keeps all bytes if its buffer has only %i left for the next value', (left) => {

@@ -3,6 +3,8 @@ import type { Command } from './reply.js'
 
 export const [CR, LF, STAR, DOLLAR] = [13, 10, 0x2a, 0x24]
 const FIRST_BYTES = 2 ** 16
+/** A buffer that has grown beyond this isn't kept for the next write. */
+const MAX_KEPT_BYTES = 16 * FIRST_BYTES
 /** Up to 40 bytes, copying in a loop is faster than creating a view. */
 const MAX_LOOP_BYTES = 40
 /**
@@ -35,6 +37,8 @@ export class RespWriter {
   private buffer = new Uint8Array(FIRST_BYTES)
   /** Chunks to send ahead of `buffer`: large command arguments, and everything that was written before them. */
   private chunks: Uint8Array[] = []
+  /** The buffer as it was before `takeCommands` lent its beginning. */
+  private lent: Uint8Array<ArrayBuffer> | undefined
 
   /**
    * @param maxBytes - The maximum number of bytes to buffer between calls to `take`. Writing more throws a
@@ -126,15 +130,28 @@ export class RespWriter {
     const taken = Buffer.allocUnsafe(this.length)
     copyBytes(this.buffer, 0, this.length, taken, 0)
     this.length = 0
-    if (this.buffer.length > 16 * FIRST_BYTES) this.buffer = new Uint8Array(FIRST_BYTES)
+    if (this.buffer.length > MAX_KEPT_BYTES) this.buffer = new Uint8Array(FIRST_BYTES)
     return taken
   }
 
-  /** Returns the written commands as chunks to send in order, and empties the writer. */
+  /**
+   * Returns the written commands as chunks to send in order, and empties the writer. The last chunk is lent rather than
+   * copied. Later commands are written behind it, so it stays valid until `reclaim` is called.
+   */
   takeCommands(): readonly Uint8Array[] {
-    const all = [...this.chunks, this.take()]
+    const { buffer, length, chunks } = this
+    chunks.push(buffer.subarray(0, length))
     this.chunks = []
-    return all
+    this.length = 0
+    this.lent = buffer.length > MAX_KEPT_BYTES ? undefined : buffer
+    this.buffer = this.lent?.subarray(length) ?? new Uint8Array(FIRST_BYTES)
+    return chunks
+  }
+
+  /** Reuses the memory that the latest `takeCommands` lent. Nothing may read its chunks afterward. */
+  reclaim(): void {
+    if (this.lent !== undefined && this.length === 0) this.buffer = this.lent
+    this.lent = undefined
   }
 
   private header(type: number, value: number | bigint): void {
@@ -158,7 +175,8 @@ export class RespWriter {
       this.length = 0
       throw new ProtocolError('too big reply: ask for fewer values at once')
     }
-    const larger = new Uint8Array(Math.min(this.maxBytes, Math.max(this.length + bytes, this.buffer.length * 2)))
+    const size = Math.max(FIRST_BYTES, this.length + bytes, this.buffer.length * 2)
+    const larger = new Uint8Array(Math.min(this.maxBytes, size))
     larger.set(this.buffer.subarray(0, this.length))
     this.buffer = larger
   }
