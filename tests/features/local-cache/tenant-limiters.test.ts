@@ -16,8 +16,6 @@ const LIMITERS: Record<string, (tenant: Cache) => Limiter> = {
   increment: (tenant) => (client) => limitsOf(tenant).increment(client, 1, { ttl: '1m', entry: true }),
   'a daily quota': (tenant) => (client) => limitsOf(tenant).increment(client, 1, { ttl: '1d' }),
   add: (tenant) => (client) => limitsOf(tenant).add(client, true, '1d'),
-  'a token bucket': (tenant) => (client) => limitsOf(tenant).set(client, { tokens: 9 }, '15m'),
-  'a transaction': (tenant) => (client) => limitsOf(tenant).transaction((txn) => txn.set(client, [1], '1m')),
   RateLimitStore(tenant) {
     const store = new RateLimitStore(tenant, { prefix: 'api:' })
     return (client) => store.increment(client)
@@ -105,4 +103,23 @@ it("a flood of sessions spares tenants' counters that hold less than half", asyn
   for (let id = 0; id < 400; id++) limiters[id % 40].increment(`client ${id}`)
   await logIn(cache, 2500)
   expect(limiters.map(({ size }) => size)).toEqual(limiters.map(() => 10))
+})
+
+it("a flood of long-lived entries spares tenants' short sessions that fill most of the cache", async () => {
+  await using cache = new TTLCache({ maxSize: 1000 })
+  const shops = await Promise.all(Array.from({ length: 20 }, (_, id) => logIn(cache.namespace(`shop ${id}`), 35)))
+  const receipts = cache.sync.namespace('receipts', ORIGINALS)
+  for (let id = 0; id < 2500; id++) receipts.set(`order ${id}`, id, '30d')
+  expect(await Promise.all(shops.map(countOf))).toEqual(shops.map(() => 35))
+})
+
+it("a flood of sessions spares tokens and claims beside tenants' counters that hold about half", async () => {
+  await using cache = new TTLCache({ maxSize: 1000 })
+  const [tokens, jobs] = [cache.sync.namespace('tokens', ORIGINALS), cache.sync.namespace('jobs', ORIGINALS)]
+  const limiters = Array.from({ length: 70 }, (_, id) => cache.sync.namespace(`limit ${id}`, ORIGINALS))
+  for (let id = 0; id < 490; id++) limiters[id % 70].increment(`client ${id}`)
+  for (let id = 0; id < 50; id++) tokens.set(`token ${id}`, id, '5m')
+  for (let id = 0; id < 20; id++) jobs.add(`job ${id}`, true)
+  await logIn(cache, 2500)
+  expect([tokens.size, jobs.size]).toEqual([50, 20])
 })

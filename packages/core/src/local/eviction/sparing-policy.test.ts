@@ -90,14 +90,12 @@ describe.each(Object.keys(POLICIES) as PolicyName[])('with the %s eviction polic
       space: fc.constantFrom('pages', 'pages', 'sessions', 'counters', 'counters', 'claims'),
       key: fc.nat(29),
       weight: fc.nat(4),
-      ttl: fc.constantFrom(60, 60, 60, 60, 60, 300, 3600),
     })
     const limits = fc.record({ maxSize: fc.integer({ min: 4, max: 40 }), maxWeight: fc.integer({ min: 4, max: 60 }) })
     const property = fc.property(limits, fc.array(step, { minLength: 200, maxLength: 400 }), (first, steps) => {
       const model = new Model(evictionPolicy, first)
-      for (const { call, space, key, weight, ttl } of steps) {
-        if (call === 'set' || call === 'add')
-          model.write(space === 'claims' ? 'add' : call, space, `${key}`, weight, ttl)
+      for (const { call, space, key, weight } of steps) {
+        if (call === 'set' || call === 'add') model.write(space === 'claims' ? 'add' : call, space, `${key}`, weight)
         else if (call === 'commit') model.commit(space, [`${key}`, `${key + 1}`], weight)
         else if (call !== 'rare') model[call](space, `${key}`)
         else if (weight === 0) model.clear(space)
@@ -121,8 +119,8 @@ class Model {
   readonly #spaces: Record<Space, SyncCache<Entry>>
   #evicted: Entry[] = []
   #entries: Entry[] = []
-  /** Each namespace's longest TTL since it was last empty. An `add` counts as 0. */
-  readonly #ranks = new Map<Space, number>()
+  /** The namespaces whose entries have all come from `add` since they were last empty. */
+  readonly #onlyAdded = new Set<Space>()
 
   constructor(
     evictionPolicy: PolicyName,
@@ -166,12 +164,12 @@ class Model {
     this.#checkEvictions([])
   }
 
-  write(method: 'set' | 'add', space: Space, key: string, weight: number, ttl: number): void {
+  write(method: 'set' | 'add', space: Space, key: string, weight: number): void {
     if (method === 'add') this.delete(space, key)
     const entry = { space, key, weight }
     const isUpdate = this.#take(space, key) !== undefined
-    if (!isUpdate) this.#noteCreation(space, method === 'add' ? 0 : ttl)
-    this.#spaces[space][method](key, entry, { weight, ttl })
+    if (!isUpdate) this.#noteCreation(space, method)
+    this.#spaces[space][method](key, entry, { weight })
     if (weight > this.#room(space, 'maxWeight')) return expect(this.#evicted.splice(0)).toEqual([entry])
     this.#entries.push(entry)
     this.#checkEvictions(isUpdate || space === 'pages' ? [] : [entry])
@@ -187,7 +185,7 @@ class Model {
     if (!fits || keys.length > Math.ceil(this.#room(space, 'maxSize'))) return expect(commit).toThrow(/do not fit/)
     commit()
     for (const entry of written) {
-      if (!this.#take(space, entry.key)) this.#noteCreation(space, 300)
+      if (!this.#take(space, entry.key)) this.#noteCreation(space, 'set')
       this.#entries.push(entry)
     }
     this.#checkEvictions(written)
@@ -211,10 +209,8 @@ class Model {
       const exceedsShare = amountOf(originals, limit) > 0.9 * this.limits[limit]
       expect(victim.space !== 'pages').toBe(exceedsShare || originals.length === candidates.length)
       if (victim.space !== 'pages') {
-        const upTo = (rank: number) => originals.filter(({ space }) => this.#ranks.get(space)! <= rank)
-        const exposed = [0, 60, 300, 3600]
-          .map(upTo)
-          .find((some) => amountOf(some, limit) > amountOf(originals, limit) / 2)!
+        const claims = originals.filter(({ space }) => this.#onlyAdded.has(space))
+        const exposed = amountOf(claims, limit) > amountOf(originals, limit) / 2 ? claims : originals
         const queues = [...Map.groupBy(exposed, ({ space, weight }) => `${space} ${weight === 0}`).values()]
         const most = Math.max(...queues.map((queue) => amountOf(queue, limit)))
         expect(queues.filter((queue) => amountOf(queue, limit) === most).map(([oldest]) => oldest)).toContain(victim)
@@ -223,9 +219,9 @@ class Model {
     }
   }
 
-  #noteCreation(space: Space, rank: number): void {
-    const isEmpty = !this.#entries.some((entry) => entry.space === space)
-    this.#ranks.set(space, isEmpty ? rank : Math.max(rank, this.#ranks.get(space)!))
+  #noteCreation(space: Space, method: 'set' | 'add'): void {
+    if (method === 'set') this.#onlyAdded.delete(space)
+    else if (!this.#entries.some((entry) => entry.space === space)) this.#onlyAdded.add(space)
   }
 
   #room(space: Space, limit: keyof Limits): number {
