@@ -140,6 +140,22 @@ describeConventions(({ run }) => {
   })
 
   it.each([
+    ['Top3', 'Top5'],
+    ['Top_10', 'Top_100'],
+  ])('refuses %s beside %s in originals, whose results have no label', async (...names) => {
+    const cache = new TTLCache().namespace('tokens', { originals: true })
+    const [first, second] = names.map((name) => service(name, cache))
+    await first.find('1')
+    await expect(second.find('1')).rejects.toThrow(/both have the namespace/)
+  })
+
+  it("shares an original with a bundler's renamed copy", async () => {
+    const cache = new TTLCache().namespace('tokens', { originals: true })
+    const [copy, source] = ['Users2', 'Users'].map((name) => service(name, cache))
+    expect([await copy.find('1'), await source.find('1')]).toEqual(['Users2', 'Users2'])
+  })
+
+  it.each([
     ['Users', 'Users2'],
     ['Users2', 'Users3'],
     ['Users', 'Users$1'],
