@@ -3,7 +3,7 @@ import { promisify } from 'node:util'
 import { SessionStore } from '@mtaio/core/express-session'
 import { describe, expect, it } from 'vitest'
 import { ALL_BYSTANDERS, countBystanders, storeBystanders } from '#kit/simulated/bystanders.js'
-import { delayCommands, recordCommands, rejectCommands } from '#kit/simulated/commands.js'
+import { delayCommands, loseReplies, recordCommands, rejectCommands } from '#kit/simulated/commands.js'
 import { RELOADED, readEntries, reloadEntries, removeEntries, TRACES } from '#kit/simulated/reloaded-entries.js'
 import { inVirtualTime, type Testbed } from '#kit/simulated/virtual-time.js'
 import { MAX_RECENT_REMOVALS } from '../../../../packages/distributed/src/redis/per-server/recent-removals.js'
@@ -124,6 +124,20 @@ describe('a removal that the server has lost is repeated', () => {
       await removeAfterSnapshot(setting)
       await setting.sleep(uptime)
       await setting.crash(downtime)
+      expect(await setting.other.get('key')).toBeUndefined()
+    }),
+  )
+
+  it.each([40_000, 10 * MINUTE])('if the server accepts a new connection, but then hangs for %i ms', (duration) =>
+    onServer(async (setting) => {
+      await removeAfterSnapshot(setting)
+      setting.node.goDown()
+      await setting.sleep(100)
+      setting.node.comeBack()
+      const hang = loseReplies(setting.node, /^(?!PING)/)
+      await setting.sleep(duration)
+      hang.stop()
+      await setting.crash()
       expect(await setting.other.get('key')).toBeUndefined()
     }),
   )

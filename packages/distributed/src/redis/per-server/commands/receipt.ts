@@ -2,8 +2,9 @@
  * A *receipt* is a key that counts the removals that a server has acknowledged to this client. Snapshots and replicas
  * hold a prefix of the server's history, so after a restart or failover, the count shows which removals have survived.
  *
- * It's written a few seconds after a removal, so that one command covers many. A removal that's still waiting for it may
- * have been lost, and repeating that one is harmless for as long as its tombstone blocks older versions.
+ * It's written a few seconds after a removal, so that one command covers many. If a running process couldn't write it,
+ * the server failed within those seconds, so the removal is repeated. But a frozen process didn't try. Its server may have
+ * kept the removal and outlived its tombstone, and a repeat would then remove newer data.
  */
 import type { CancelTimer } from '@mtaio/core'
 import { LONG_AGO } from '@mtaio/core/engine'
@@ -22,20 +23,16 @@ export const KEPT_FOR = 3_600_000
 const WRITE_AFTER = 5000
 /** A timer that's this late, in ms, shows that the process was frozen or blocked. */
 const OVERDUE = 1000
-/** A removal's tombstone, or any record that replaces it, lasts longer than this many ms. */
-const HARMLESS_FOR = MIN_TTL - 5000
-/** If two attempts to reach the server fail within this many ms, it was down in between. */
-const MAX_OUTAGE_GAP = 10_000
+/** If the timer is at most this many ms late, a removal's tombstone, or any record that replaced it, still exists. */
+const HARMLESS_DELAY = MIN_TTL - 2 * WRITE_AFTER
 
 /** What has become of a removal on a server that may have restarted or failed over. */
 export type Fate = 'kept' | 'lost' | 'unknown'
 
-/** A removal's place in the count. Times are in ms. */
+/** A removal's place in the count, and its time in ms. */
 export interface Counted {
   readonly number: number
   readonly at: number
-  /** For how long the server had been seen to be down by then, in total. */
-  readonly downtime: number
 }
 
 /** The receipt that a new connection has found. */
@@ -52,13 +49,14 @@ export class Receipt {
   #written = { count: 0, at: LONG_AGO }
   /** The count of the last receipt that the server has refused. */
   #refused = 0
-  #downtime = 0
-  #unreachableAt = LONG_AGO
+  /** When the timer was last due in a freeze that was longer than `HARMLESS_DELAY`. */
+  #frozenAt = LONG_AGO
   /** The number of the server's latest connection. */
   #connection = 0
   #reading: Promise<Finding | CacheError> | undefined
   #found: Finding | undefined
-  #cancelWrite: CancelTimer | undefined
+  /** Runs for as long as a receipt is outstanding, so that it also reveals every freeze. */
+  #timer: { readonly dueAt: number; readonly cancel: CancelTimer } | undefined
   #isClosed = false
 
   /** @param isSettled - Whether no removal is waiting to be checked or repeated. */
@@ -71,7 +69,7 @@ export class Receipt {
   count(): Counted {
     this.#countedAt = this.#now
     this.#writeSoon()
-    return { number: ++this.#count, at: this.#countedAt, downtime: this.#downtime }
+    return { number: ++this.#count, at: this.#countedAt }
   }
 
   onConnected(): void {
@@ -81,15 +79,8 @@ export class Receipt {
     this.#writeSoon()
   }
 
-  /** Notes a failed attempt to reach the server. While it's down, nothing can be written that a repeat would remove. */
-  onUnreachable(): void {
-    const now = this.#now
-    if (now - this.#unreachableAt <= MAX_OUTAGE_GAP) this.#downtime += now - this.#unreachableAt
-    this.#unreachableAt = now
-  }
-
   /** Reads the receipt, once for each connection. Resolves to an error if that has to be tried again. */
-  async fateOf({ number, at, downtime }: Counted): Promise<Fate | CacheError> {
+  async fateOf({ number, at }: Counted): Promise<Fate | CacheError> {
     this.#reading ??= this.#read()
     const found = await this.#reading
     if (found instanceof Error) return found
@@ -101,36 +92,33 @@ export class Receipt {
     const lacksReceipt = found.count < written.count && now - written.at < KEPT_FOR && !found.isEvicted
     if (lacksReceipt) return 'lost'
     if (number <= Math.max(written.count, this.#refused)) return 'unknown'
-    // If this process was frozen, the server may have outlived the tombstone before it restarted.
-    return now - at - (this.#downtime - downtime) < HARMLESS_FOR ? 'lost' : 'unknown'
+    this.#noteFreeze()
+    return at <= this.#frozenAt ? 'unknown' : 'lost'
   }
 
   /** Updates the receipt, unless it would count a removal that the server may lack. Never rejects. */
   async write(): Promise<void> {
     const { id, deps } = this.server
-    this.#cancelWrite?.()
-    this.#cancelWrite = undefined
+    this.#stopTimer()
+    this.#writeSoon()
     // A command that opened a connection would be ahead of the removals that are repeated on it.
-    if (deps.transport.isConnected?.(id) === false) return
-    if (!this.isSettled()) return this.#writeSoon()
+    if (deps.transport.isConnected?.(id) === false || !this.isSettled()) return
     // The server has made up for what it lost, so its older receipt mustn't be taken for another loss.
     if (this.#found !== undefined) this.#written.count = Math.min(this.#written.count, this.#found.count)
     const [count, connection, at] = [this.#count, this.#connection, this.#now]
-    if (count === this.#written.count) return
+    if (count === this.#written.count) return this.#stopTimer()
     const error = await this.#send(['SET', this.#key, String(count), 'PX', String(KEPT_FOR + MIN_TTL)])
-    if (connection !== this.#connection) return
+    if (connection !== this.#connection || (error !== undefined && isTransient(error))) return
     if (error === undefined) {
       this.#written = { count, at }
       this.#found = undefined
-    } else if (isTransient(error)) {
-      this.onUnreachable()
-      this.#writeSoon()
     } else if (!deniesAccess(error)) this.#refused = count
+    if (count === this.#count) this.#stopTimer()
   }
 
   close(): void {
     this.#isClosed = true
-    this.#cancelWrite?.()
+    this.#stopTimer()
   }
 
   /** The time in ms, which keeps running while the process is frozen or its machine is suspended. */
@@ -144,13 +132,25 @@ export class Receipt {
   }
 
   #writeSoon(): void {
-    if (this.#cancelWrite !== undefined || this.#isClosed || this.#now - this.#countedAt >= KEPT_FOR) return
+    if (this.#timer !== undefined || this.#isClosed || this.#now - this.#countedAt >= KEPT_FOR) return
     const dueAt = this.#now + WRITE_AFTER
-    this.#cancelWrite = this.server.deps.clock.setTimer(() => void this.#writeWhenDue(dueAt), WRITE_AFTER)
+    this.#timer = { dueAt, cancel: this.server.deps.clock.setTimer(() => void this.#writeWhenDue(dueAt), WRITE_AFTER) }
+  }
+
+  #stopTimer(): void {
+    this.#noteFreeze()
+    this.#timer?.cancel()
+    this.#timer = undefined
+  }
+
+  #noteFreeze(): void {
+    if (this.#timer !== undefined && this.#now - this.#timer.dueAt > HARMLESS_DELAY) this.#frozenAt = this.#timer.dueAt
   }
 
   async #writeWhenDue(dueAt: number): Promise<void> {
     const { id, deps } = this.server
+    this.#stopTimer()
+    this.#writeSoon()
     // After a freeze, timers fire before sockets are read, so the connection may only seem to be open.
     if (this.#now - dueAt > OVERDUE && deps.transport.isConnected?.(id)) await this.#send(['GET', this.#key])
     await this.write()
