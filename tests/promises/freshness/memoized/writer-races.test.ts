@@ -95,10 +95,15 @@ describe.each([{ name: 'a TTLCache', on: inOneProcess }, ...SHARED])('on $name',
 
   it('counts the hits, misses, loads, and failures of each function', () =>
     on(async (cache) => {
-      const find = memoize(cache, async (id: string) => (id === 'bad' ? Promise.reject(new Error('down')) : id), {
-        namespace: 'find',
-        when: (id) => id !== 'bypassed',
-      })
+      // Otherwise, the slowest of the first three reads could find the fastest one's result.
+      const allHaveMissed = Promise.withResolvers<void>()
+      let misses = 0
+      cache.on('miss', () => ++misses === 3 && allHaveMissed.resolve())
+      const query = async (id: string) => {
+        await allHaveMissed.promise
+        return id === 'bad' ? Promise.reject(new Error('down')) : id
+      }
+      const find = memoize(cache, query, { namespace: 'find', when: (id) => id !== 'bypassed' })
       const list = memoize(cache, async (_page: number) => [], { namespace: 'list' })
       await Promise.all([find('7'), find('7'), find('7')])
       await Promise.allSettled([find('7'), find('bad'), find('bypassed'), find.refresh('8')])
