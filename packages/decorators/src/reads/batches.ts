@@ -8,6 +8,7 @@ import type { Load, LoadContext, LoadManyContext } from '@mtaio/core'
 import { batchedAcrossCalls, internalsOf, leaveBatch, scopes } from '@mtaio/core/engine'
 import { CacheConfigError } from '@mtaio/exceptions'
 import { signalsOf, withSignal } from '../keys/call.js'
+import { hasFixedParameters } from '../keys/function-source.js'
 import { isObject } from '../keys/snapshot.js'
 import { nameOf } from '../messages.js'
 import { markOfObject } from '../names/marks.js'
@@ -46,7 +47,7 @@ export async function loadInBatch(
 ): Promise<unknown> {
   const { decorated, cache, self } = pinned
   const [first] = decorated.visibleOf(args)
-  const batchName = first === undefined || first === null ? undefined : batchNameOf(pinned, args)
+  const batchName = first === undefined || first === null ? undefined : batchNameOf(pinned, args, loadMany)
   if (batchName === undefined) return decorated.load(self, args)
   refuseComposite(decorated, first)
 
@@ -86,13 +87,20 @@ export function mayAwaitOwnBatch(decorated: Decorated, key: string): boolean {
  * Returns a text that's equal for calls that may share a batch, or `undefined` if the arguments have changed so that
  * they can't be part of a key. Core's batches already keep `aroundTransaction` calls apart.
  */
-function batchNameOf({ decorated, self }: PinnedCall, args: unknown[]): string | undefined {
+function batchNameOf(
+  { decorated, self, elementKey }: PinnedCall,
+  args: unknown[],
+  loadMany: AnyFunction,
+): string | undefined {
   // Instances with one `keyThis` value may have different connections.
   const instance = Object(self) === self ? markOfObject(self as object) : ''
   // A writer may be in a database transaction that the cache doesn't know about.
   const writer = scopes.current?.writes?.at(-1)
+  // The calls of `ids.map(fn)` differ in their index too, which can't affect a `loadMany` that takes only the IDs.
+  const ignoresIndex = elementKey !== undefined && loadMany.length === 1 && hasFixedParameters(loadMany)
+  const shared = ignoresIndex ? args.with(1, null) : args
   return attempt(() => {
-    const { key, signature } = decorated.addressOf(self, args.with(0, null))
+    const { key, signature } = decorated.addressOf(self, shared.with(0, null))
     // The ID 7 and the slug '7' may have different results.
     const idType = [typeof args[0], decorated.spell([args[0]]).signature]
     return JSON.stringify([decorated.number, instance, writer && markOfObject(writer), key, signature, idType])
@@ -126,7 +134,7 @@ async function resultsByKey(
   const startedCalls = started.getOrInsertComputed(pinned.decorated, () => new Map())
   for (const [index, key] of keys.entries()) startedCalls.set(key, calls[index]!)
   // The first caller may change its arguments or its instance, which the other calls can't notice.
-  const isIntact = (): boolean => batchNameOf(pinned, args) === batchName
+  const isIntact = (): boolean => batchNameOf(pinned, args, loadMany) === batchName
   const pairs = isIntact() ? await query(calls, batch, loadMany) : []
   const byId = Map.groupBy(isIntact() ? pairs : [], ([id]) => spellId(pinned.decorated, id))
   return keys.map((key, index) => [key, byId.get(calls[index]!.id)?.map(([, result]) => result) ?? []])

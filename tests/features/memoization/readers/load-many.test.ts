@@ -258,6 +258,29 @@ it('BigInts, dates, and Buffers are IDs, which the driver may return as copies',
   expect([batches.map((ids) => ids.length), singles]).toEqual([[2, 2, 2, 2], []])
 })
 
+describe('with ids.map(find) on a bound function', () => {
+  const findOne = (async (id: number) => `row ${id}`).bind(undefined)
+
+  it("the calls share a batch if loadMany can't see their indexes", async () => {
+    const batches: number[][] = []
+    const find = memoize(new TTLCache(), findOne, {
+      loadMany(ids) {
+        batches.push(ids)
+        return ids.map((id) => [id, `row ${id}`])
+      },
+    })
+    expect(await Promise.all([7, 8, 9].map(find))).toEqual(['row 7', 'row 8', 'row 9'])
+    expect(batches).toEqual([[7, 8, 9]])
+  })
+
+  it('each call has its own batch if it can', async () => {
+    const find = memoize(new TTLCache(), findOne as (id: number, index: number) => Promise<string>, {
+      loadMany: (ids, index) => ids.map((id) => [id, `${index}: row ${id}`]),
+    })
+    expect(await Promise.all([7, 8].map(find))).toEqual(['0: row 7', '1: row 8'])
+  })
+})
+
 describe('is refused', () => {
   class Query {
     tenant = 'acme'
