@@ -25,7 +25,7 @@ interface Step {
 const act = (action: Action): Step => ({ text: action, action })
 const edit = (text: string, edit: Edit): Step => ({ text, edit })
 const isSave = ({ action }: Step) => action === 'save' || action === 'start saving'
-const removesNested = ({ text }: Step) => text.startsWith('delete auth.')
+const removesNested = ({ text }: Step) => /^delete auth\.|^auth\.\w+ = false/.test(text)
 
 function drawSteps(below: Below, label: string): Step[] {
   const [name, other] = [NAMES[below(NAMES.length)]!, NAMES[below(NAMES.length)]!]
@@ -44,6 +44,12 @@ function drawSteps(below: Below, label: string): Step[] {
     [edit('take the message', (session) => session.message && delete session.message)],
     [edit(`delete auth.${nested}`, (session) => delete session.auth[nested])],
     [edit(`auth.${nested} = ${label}`, (session) => (session.auth[nested] = label))],
+    [
+      edit(
+        `auth.${nested} = false, if the other is set`,
+        ({ auth }) => auth.user && auth.token && Object.assign(auth, { [nested]: false }),
+      ),
+    ],
     [act('save')],
     [act('start saving')],
   ]
@@ -105,7 +111,7 @@ function simulate(steps: readonly Step[], start: Fields, memory: Fields = {}, ra
 }
 
 function isPartOf(part: unknown, whole: any): boolean {
-  if (typeof part !== 'object') return part === whole
+  if (typeof part !== 'object') return part === whole || part === false
   return Object.entries(part ?? {}).every(([name, value]) => isPartOf(value, whole?.[name]))
 }
 
@@ -135,4 +141,43 @@ export async function checkRandomRace(send: Send, seed: number): Promise<boolean
     expect(result.user, story).toBeFalsy()
   }
   return !isAmong([onlyFast, onlySlow])
+}
+
+const LATER_CHANGES: Step[] = [
+  edit('delete user', (session) => delete session.user),
+  edit('user = guest', (session) => (session.user = 'guest')),
+  edit('user = bob', (session) => (session.user = 'bob')),
+  edit('user = []', (session) => (session.user = [])),
+  edit('delete auth.user', (session) => delete session.auth.user),
+  edit('auth.user = bob', (session) => (session.auth.user = 'bob')),
+  edit('revoked = true', (session) => (session.revoked = true)),
+  edit('theme = dark', (session) => (session.theme = 'dark')),
+  edit('delete theme', (session) => delete session.theme),
+]
+
+/**
+ * A request reads the user, and makes temporary changes in several saves, the first of which is replayed. Other pages
+ * change the session between those. Once the request has taken its changes back, only the pages' may remain.
+ */
+export async function checkLaterConflict(send: Send, seed: number): Promise<void> {
+  const below = randomBelow(seed)
+  const drawPage = () => Array.from({ length: below(3) }, () => LATER_CHANGES[below(LATER_CHANGES.length)]!)
+  const pages = Array.from({ length: 1 + below(4) }, drawPage)
+  const usesFlag = below(2) === 0
+  const visitor = new Visitor(send)
+  const slow: Handler = async (session, _, pause) => {
+    expect([session.user, session.auth.user]).toEqual(['ada', 'ada'])
+    await pause()
+    if (usesFlag) session.role = 'admin'
+    for (const page of pages) {
+      session.cart++
+      await call(session, 'save')
+      await visitor.request(handlerOf(page, below))
+    }
+    session.cart -= pages.length
+    if (usesFlag) delete session.role
+  }
+  const result = await visitor.race(INITIAL, slow, (session) => delete session.message)
+  const { message: _, ...expected } = simulate(pages.flat(), INITIAL)
+  expect(result, JSON.stringify({ seed, pages: pages.map((page) => page.map(({ text }) => text)) })).toEqual(expected)
 }

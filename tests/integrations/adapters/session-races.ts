@@ -106,6 +106,47 @@ export function describeSessionRaces(serve: () => Promise<Send>): void {
       })
       expect(await race(ADA, slow, logOut)).toEqual({ message: 'Saved' })
     })
+
+    it.each<[string, Handler, Fields]>([
+      ['takes a nested flash message', (session) => delete session.flash.info, { flash: {} }],
+      ['adds a field', (session) => (session.theme = 'dark'), { theme: 'dark' }],
+      ['logs out', logOut, { user: undefined }],
+      ['spends money too', (session) => session.balance--, { balance: 4 }],
+    ])('if it takes back the first one after another page %s', async (_name, page, changes) => {
+      const initial = { user: 'ada', flash: { info: 'Saved' }, balance: 10 }
+      const visitor = await visit()
+      const slow = late(async (session) => {
+        await call(Object.assign(session, { busy: session.user, balance: session.balance - 5 }), 'save')
+        await call(Object.assign(session, { step: 2 }), 'save')
+        await visitor.request(page)
+        Object.assign(session, { busy: false, balance: session.balance + 5 })
+        session.flash.error = 'Declined'
+      })
+      const result = await visitor.race({ ...initial, message: 'Saved' }, slow, takeMessage)
+      expect(result).toEqual({ ...initial, ...changes })
+    })
+
+    it("except that a rollback gives another user's login nothing", async () => {
+      const visitor = await visit()
+      const slow = late(async (session) => {
+        await call(Object.assign(session, { role: 'customer', busy: true }), 'save')
+        await visitor.request(logInAgain('bob'))
+        Object.assign(session, { role: 'admin', busy: false })
+      })
+      const result = await visitor.race({ ...ADA, role: 'admin' }, slow, takeMessage)
+      expect(result).toEqual({ user: 'bob', loggedIn: true, role: 'customer' })
+    })
+
+    it('except for a nested logout, which is never rolled back', async () => {
+      const visitor = await visit()
+      const slow = late(async (session) => {
+        delete session.auth.user
+        await call(Object.assign(session, { busy: true }), 'save')
+        await visitor.request((page) => (page.theme = 'dark'))
+        session.busy = false
+      })
+      expect(await visitor.race(NESTED, slow, takeMessage)).toEqual({ auth: {}, theme: 'dark' })
+    })
   })
 
   describe("a logout isn't undone, and its user gains nothing", () => {
@@ -115,6 +156,8 @@ export function describeSessionRaces(serve: () => Promise<Send>): void {
       ['in a structured clone', (session) => structuredClone(session).user],
       ['in a JSON copy', (session) => dataOf(session).user],
       ['beside a log of other fields', (session) => JSON.stringify(session, ['id']) && session.user],
+      ['beside a log of the cookie', (session) => JSON.stringify(session, ['cookie', 'expires']) && session.user],
+      ["beside a log of the cookie's path", (session) => JSON.stringify(session, ['cookie', 'path']) && session.user],
     ])('if a slower request has read the user %s', async (_name, readUser) => {
       const sameTick = late((session) => readUser(session) && Object.assign(session, { role: 'admin' }))
       for (const slow of [promoteIf(readUser), sameTick]) {
@@ -156,6 +199,16 @@ export function describeSessionRaces(serve: () => Promise<Send>): void {
         expect(await race({ user: 'ada', loggedIn: true }, slow, logInAgain(user))).toEqual({ user, loggedIn: true })
       },
     )
+
+    it.each<[string, (session: Fields) => unknown]>([
+      ['never reads the user', () => true],
+      ['checks the login with `in`', (session) => 'user' in session],
+    ])('if bob logs in, and a slower request %s', async (_name, isAllowed) => {
+      expect(await race({ user: 'ada', loggedIn: true }, promoteIf(isAllowed), logInAgain('bob'))).toEqual({
+        user: 'bob',
+        loggedIn: true,
+      })
+    })
 
     it('if a slower request has checked that a field is missing', async () => {
       const fast: Handler = (session) => Object.assign(session, { locked: true, message: null })
@@ -215,12 +268,6 @@ export function describeSessionRaces(serve: () => Promise<Send>): void {
       }
       expect(await race(NESTED, end, page)).toEqual({ auth: {} })
     })
-
-    it('if the flash message is in the same object', async () => {
-      const initial = { auth: { user: 'ada', message: 'Saved', theme: 'dark' } }
-      const slow = late((session) => delete session.auth.message)
-      expect(await race(initial, slow, (session) => delete session.auth.user)).toEqual({ auth: { theme: 'dark' } })
-    })
   })
 
   describe('a nested removal', () => {
@@ -234,6 +281,12 @@ export function describeSessionRaces(serve: () => Promise<Send>): void {
       const slow = late((session) => session.user === 'bob' && delete session.mfa.pending)
       const fast: Handler = (session) => Object.assign(session, { user: 'ada', mfa: { pending: true }, message: null })
       expect(await race(initial, slow, fast)).toEqual({ user: 'ada', mfa: { pending: true }, message: null })
+    })
+
+    it("isn't combined with another one in the same field", async () => {
+      const slow = late(({ mfa }) => mfa.totp && Object.assign(mfa, { sms: false }))
+      const fast: Handler = ({ mfa }) => mfa.sms && Object.assign(mfa, { totp: false })
+      expect(await race({ mfa: { sms: true, totp: true } }, slow, fast)).toEqual({ mfa: { sms: false, totp: true } })
     })
 
     it("isn't stored without the rest of its save", async () => {
@@ -253,13 +306,13 @@ export function describeSessionRaces(serve: () => Promise<Send>): void {
   })
 
   describe('a connection that keeps its session after the response, as a WebSocket does', () => {
-    async function connect() {
+    async function connect(fields: Fields = {}) {
       const visitor = await visit()
-      await visitor.request((session) => Object.assign(session, ADA, { count: 0, theme: 0, seen: 0 }))
+      await visitor.request((session) => Object.assign(session, ADA, { count: 0, theme: 0, seen: 0 }, fields))
       let kept: Fields = {}
       await visitor.request((session) => (kept = session))
       const receive = () => call(Object.assign(kept, { count: kept.user && kept.count + 1, seen: 'socket' }), 'save')
-      return { visitor, receive }
+      return { visitor, receive, kept }
     }
 
     it("stores five saves after another request has cleared a flash message, and keeps that request's changes", async () => {
@@ -271,6 +324,48 @@ export function describeSessionRaces(serve: () => Promise<Send>): void {
         await receive()
         expect(await visitor.read()).toEqual({ user: 'ada', count, theme: count, seen: 'socket' })
       }
+    })
+
+    it('stores its saves while pages go on adding and taking flash messages', async () => {
+      const { visitor, receive } = await connect()
+      const addMessage: Handler = (session) => (session.message = 'Again')
+      let count = 0
+      for (const page of [takeMessage, addMessage, addMessage, takeMessage, addMessage, takeMessage]) {
+        await visitor.request(page)
+        await receive()
+        expect(await visitor.read()).toMatchObject({ user: 'ada', count: ++count })
+      }
+    })
+
+    it('catches up when a conflict ends, and only rolls back the save that it has taken back', async () => {
+      const { visitor, receive, kept } = await connect()
+      await visitor.request(takeMessage)
+      const receiveWhile = (busy: boolean) => Object.assign(kept, { busy }) && receive()
+      for (const busy of [true, false, false, true]) await receiveWhile(busy)
+      await visitor.request((session) => (session.notice = 'New'))
+      await receiveWhile(false)
+      expect(await visitor.read()).toMatchObject({ count: 3, busy: false, notice: 'New' })
+      await visitor.request((session) => delete session.notice)
+      await receive()
+      expect(await visitor.read()).toMatchObject({ count: 6, busy: false })
+    })
+
+    it.each<[string, unknown, Handler]>([
+      ['replaces the user', 'ada', (session) => (session.user = 'guest')],
+      ['empties a list', ['ada'], (session) => (session.user = [])],
+      ['changes a state', { state: 'in' }, (session) => (session.user.state = 'out')],
+      ['logs bob in', { id: 'ada' }, (session) => (session.user.id = 'bob')],
+      ['adds a flag', 'ada', (session) => (session.revoked = true)],
+      ['leaves a message', 'ada', (session) => Object.assign(session, { user: 'guest', message: 'Goodbye' })],
+    ])('changes nothing after a logout that %s', async (_name, user, end) => {
+      const { visitor, receive } = await connect({ user })
+      await visitor.request(takeMessage)
+      await receive()
+      await visitor.request(end)
+      const loggedOut = await visitor.read()
+      await receive()
+      await receive()
+      expect(await visitor.read()).toEqual(loggedOut)
     })
 
     it('stores nothing after a logout', async () => {

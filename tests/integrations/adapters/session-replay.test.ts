@@ -3,7 +3,7 @@ import { inspect } from 'node:util'
 import { TTLCache } from '@mtaio/core'
 import { describe, expect, it } from 'vitest'
 import { drawnCases } from '#kit/random-cases.js'
-import { checkRandomRace } from './session-model.js'
+import { checkLaterConflict, checkRandomRace } from './session-model.js'
 import { describeSessionRaces, late } from './session-races.js'
 import { call, type Fields, type Handler, type Send, sessionMiddleware, Visitor } from './session-visitor.js'
 
@@ -34,6 +34,11 @@ it("in random races, the result is one request's session, or both in some order"
   let combined = 0
   for (const seed of seeds) if (await checkRandomRace(send, seed)) combined++
   expect(combined).toBeGreaterThan(seeds.length / 10)
+})
+
+it('a request whose saves were replayed never undoes a later change, or leaves what it has taken back', async () => {
+  const send = serve()
+  for (const seed of drawnCases(500)) await checkLaterConflict(send, seed)
 })
 
 it("the save at the end of a replayed request doesn't overwrite the page that it has redirected to", async () => {
@@ -85,18 +90,20 @@ describe('without a race, a loaded session acts as a plain object', () => {
       expect(copy.user).toBe('ada')
     }))
 
-  it('when a deep clone that keeps accessors is changed', async () => {
+  it('when it is read through a deep proxy', async () => {
+    const wrap = (target: Fields): Fields =>
+      new Proxy(target, {
+        get(...read) {
+          const value = Reflect.get(...read)
+          return typeof value === 'object' ? wrap(value) : value
+        },
+      })
     const result = await sessionAfter((session) => {
-      const clone: Fields = {}
-      for (const name of Object.keys(session)) {
-        const descriptor = Object.getOwnPropertyDescriptor(session, name)!
-        if (descriptor.get) Object.defineProperty(clone, name, descriptor)
-        else clone[name] = structuredClone(descriptor.value)
-      }
-      clone.cart.push('milk')
-      expect(clone.cart).toEqual(['tea', 'milk'])
+      const { cart } = session
+      wrap(session).cart.push('milk')
+      cart.push('jam')
     })
-    expect(result).toEqual(INITIAL)
+    expect(result).toEqual({ user: 'ada', cart: ['tea', 'milk', 'jam'] })
   })
 
   it('when it is changed through a proxy', async () => {

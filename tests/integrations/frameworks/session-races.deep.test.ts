@@ -5,7 +5,7 @@ import { SessionStore } from '@mtaio/core/express-session'
 import fastify from 'fastify'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { drawnCases } from '#kit/random-cases.js'
-import { checkRandomRace } from '../adapters/session-model.js'
+import { checkLaterConflict, checkRandomRace } from '../adapters/session-model.js'
 import { describeSessionRaces, late } from '../adapters/session-races.js'
 import { type Fields, type Handler, type Send, serveExpress, Visitor } from '../adapters/session-visitor.js'
 import { KINDS, sharedCaches } from '../adapters/shared-cache.js'
@@ -49,6 +49,11 @@ describe.each(KINDS)('on %s', (kind) => {
     it("in random races, the result is one request's session, or both in some order", async () => {
       const send = await serve()
       for (const seed of drawnCases(300)) await checkRandomRace(send, seed)
+    })
+
+    it('a request whose saves were replayed never undoes a later change, or leaves what it has taken back', async () => {
+      const send = await serve()
+      for (const seed of drawnCases(60)) await checkLaterConflict(send, seed)
     })
   })
 

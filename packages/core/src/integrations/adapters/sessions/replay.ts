@@ -2,7 +2,7 @@
  * Works out what two overlapping requests would have stored if they had run one after the other. Any other merge could
  * pair one user with another's role, or skip a second factor, so these rules give up in any doubt.
  */
-import { clearedSince, isSet, RECORD, type StoredSession } from './cleared-fields.js'
+import { clearedSince, hasSetAgain, isSet, RECORD, type StoredSession } from './cleared-fields.js'
 import { haveSameCookie } from './cookie.js'
 import type { UnreadFields } from './field-uses.js'
 
@@ -26,7 +26,7 @@ interface Replay {
 interface Changes {
   /** The fields that other requests have changed, including those in `cleared`. */
   readonly changed: readonly string[]
-  /** The fields that they have cleared, even if another login has set the same value again. */
+  /** The fields that they have cleared. */
   readonly cleared: readonly string[]
 }
 
@@ -36,8 +36,8 @@ export function replay(race: Race, unread: UnreadFields | undefined): Replay | u
   // The save sets the cookie and the TTL, which would undo the other request's "remember me."
   if (!haveSameCookie(stored, base) && !haveSameCookie(stored, own)) return undefined
   const cleared = clearedSince(base, stored)
-  if (cleared === undefined) return undefined
-  const changed = [...new Set([...changedFields(base, stored), ...cleared])]
+  if (cleared === undefined || hasSetAgain(base, stored)) return undefined
+  const changed = changedFields(base, stored)
   if (changed.length === 0) return undefined
   return (
     (unread && asSecond(race, { changed, cleared }, unread)) ?? withBothRemovals(race, { changed, cleared }, unread)
@@ -74,28 +74,28 @@ function asSecond(
 /**
  * A nested logout, such as `delete session.passport.user`, looks like the removal of a nested flash message. Keeping
  * either request's session could therefore undo a logout. If this request has only removed data, and so has the other
- * from the fields that this one has used, both removals apply, which can't restore or grant anything.
+ * from the fields that this one has used, both removals apply. Each field comes whole from one request, because
+ * removals within one field often depend on each other, as when either of two second factors may be turned off.
  */
 function withBothRemovals(race: Race, { changed, cleared }: Changes, unread?: UnreadFields): Replay | undefined {
   const { base, own, stored } = race
-  const isGone = (name: string): boolean => cleared.includes(name) && !isSet(stored[name])
   // If this request had come first, the other's clear would have erased its value for the same field.
-  const ownChanges = changedFields(base, own).filter((name) => !(isGone(name) && isSet(own[name])))
-  const conflicts = changed.filter((name) => !isGone(name) && !unread?.untouched.has(name))
+  const ownChanges = changedFields(base, own).filter((name) => !(cleared.includes(name) && isSet(own[name])))
+  const conflicts = changed.filter((name) => !cleared.includes(name) && !unread?.untouched.has(name))
   const isNested = ownChanges.some((name) => isSet(own[name])) || conflicts.length > 0
   const onlyRemove =
     ownChanges.every((name) => isPartOf(own[name], base[name])) &&
-    conflicts.every((name) => !cleared.includes(name) && isPartOf(stored[name], base[name]))
+    conflicts.every((name) => isPartOf(stored[name], base[name]))
   if (ownChanges.length === 0 || !isNested || !onlyRemove) return undefined
-  const valueFor = (name: string): unknown => {
-    if (!ownChanges.includes(name)) return stored[name]
-    return isSet(own[name]) ? commonPart(own[name], stored[name]) : own[name]
-  }
-  return { session: withFields(own, changed, valueFor), taken: changed }
+  const keepsOwn = (name: string): boolean =>
+    ownChanges.includes(name) && (!isSet(own[name]) || isPartOf(own[name], stored[name]))
+  const taken = changed.filter((name) => !keepsOwn(name))
+  if (taken.some((name) => ownChanges.includes(name) && !isPartOf(stored[name], own[name]))) return undefined
+  return { session: withFields(own, taken, (name) => stored[name]), taken: changed }
 }
 
 /** Copies a session with other values for some fields. `undefined` leaves a field out of the JSON. */
-function withFields(
+export function withFields(
   session: StoredSession,
   names: readonly string[],
   valueFor: (name: string) => unknown,
@@ -109,13 +109,8 @@ function isPartOf(part: unknown, whole: unknown): boolean {
   return part === undefined || (!isSet(part) && isSet(whole)) || isEqual(part, whole)
 }
 
-/** Returns what's left of a value after the removals that made two parts of it. */
-function commonPart(first: unknown, second: unknown): unknown {
-  if (!isObject(first) || !isObject(second)) return isSet(first) || second === undefined ? second : first
-  return withFields({}, Object.keys(first), (name) => commonPart(first[name], second[name]))
-}
-
-function hasLost(before: unknown, after: unknown): boolean {
+/** Whether a value, or a field in it at any depth, has been emptied. */
+export function hasLost(before: unknown, after: unknown): boolean {
   if (!isObject(before) || !after) return Boolean(before) && !after
   return Object.keys(before).some((name) => hasLost(before[name], Object(after)[name]))
 }
@@ -128,6 +123,6 @@ function isObject(value: unknown): value is Record<string, unknown> {
   return typeof value === 'object' && value !== null && !Array.isArray(value)
 }
 
-function isEqual(first: unknown, second: unknown): boolean {
+export function isEqual(first: unknown, second: unknown): boolean {
   return JSON.stringify(first) === JSON.stringify(second)
 }
