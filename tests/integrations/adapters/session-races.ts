@@ -129,7 +129,7 @@ export function describeSessionRaces(serve: () => Promise<Send>): void {
     it("except that a rollback gives another user's login nothing", async () => {
       const visitor = await visit()
       const slow = late(async (session) => {
-        await call(Object.assign(session, { role: 'customer', busy: true }), 'save')
+        await call(Object.assign(session, { role: 'customer', busy: session.user }), 'save')
         await visitor.request(logInAgain('bob'))
         Object.assign(session, { role: 'admin', busy: false })
       })

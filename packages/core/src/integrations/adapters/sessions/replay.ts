@@ -2,12 +2,12 @@
  * Works out what two overlapping requests would have stored if they had run one after the other. Any other merge could
  * pair one user with another's role, or skip a second factor, so these rules give up in any doubt.
  */
-import { clearedSince, hasSetAgain, isSet, RECORD, type StoredSession } from './cleared-fields.js'
+import { clearedSince, fieldsSetAgain, isSet, RECORD, type StoredSession } from './cleared-fields.js'
 import { haveSameCookie } from './cookie.js'
 import type { UnreadFields } from './field-uses.js'
 
 /** Three versions of a session. */
-interface Race {
+export interface Race {
   /** The version that the request started from. */
   readonly base: StoredSession
   /** The version that the request saves. */
@@ -36,7 +36,7 @@ export function replay(race: Race, unread: UnreadFields | undefined): Replay | u
   // The save sets the cookie and the TTL, which would undo the other request's "remember me."
   if (!haveSameCookie(stored, base) && !haveSameCookie(stored, own)) return undefined
   const cleared = clearedSince(base, stored)
-  if (cleared === undefined || hasSetAgain(base, stored)) return undefined
+  if (cleared === undefined || fieldsSetAgain(base, stored).length > 0) return undefined
   const changed = changedFields(base, stored)
   if (changed.length === 0) return undefined
   return (

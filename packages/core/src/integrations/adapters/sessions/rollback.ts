@@ -2,8 +2,9 @@
  * Rolls back a request's replayed saves if a discarded one would have taken them back. Otherwise, a debit would last
  * without its refund, or a temporary role would stay. Older saves stand, because a WebSocket may have made them hours ago.
  */
-import { hasSetAgain, isSet, type StoredSession } from './cleared-fields.js'
-import { changedFields, hasLost, isEqual, withFields } from './replay.js'
+import { fieldsSetAgain, isSet, type StoredSession } from './cleared-fields.js'
+import type { UnreadFields } from './field-uses.js'
+import { changedFields, hasLost, isEqual, type Race, withFields } from './replay.js'
 
 /** Bounds the memory of a connection that keeps saving. */
 const MAX_SAVES = 16
@@ -36,7 +37,7 @@ export function withSave(
 }
 
 /** Works out what to restore when the save of `own`, which builds on `base`, is discarded. */
-export function rollBack(history: History, base: StoredSession, own: StoredSession, stored: StoredSession): Rollback {
+export function rollBack(history: History, { base, own, stored }: Race, unread: UnreadFields | undefined): Rollback {
   const isTakenBack = ({ name, before }: FieldChange): boolean =>
     isSet(before) ? isEqual(own[name], before) : !isSet(own[name])
   const starts = changedFields(base, own)
@@ -44,7 +45,7 @@ export function rollBack(history: History, base: StoredSession, own: StoredSessi
     .filter((at) => at >= 0)
   const start = Math.min(history.length, ...starts)
   // Another user's login may have set a value that only happens to equal this request's.
-  const mayOnlyRemove = hasSetAgain(base, stored)
+  const mayOnlyRemove = fieldsSetAgain(base, stored).some((name) => !unread?.untouched.has(name))
   const values = new Map<string, unknown>()
   for (const change of history.slice(start).flat().reverse()) {
     const { name, before, after } = change
