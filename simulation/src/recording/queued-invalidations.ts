@@ -24,6 +24,11 @@ export function watchQueuedInvalidations(cache: Cache): void {
   Object.assign(dependencies, { isQueuedByOutage: watched })
 }
 
+/** Returns how many errors the option has hidden in a shared cache's namespace. */
+export function countHiddenErrors(cache: Cache): number {
+  return stateOf(cache, 'countHiddenErrors').loads.queuedRemovals
+}
+
 /** Runs a call, and rejects with the first error that the option has hidden from it. */
 export async function rejectIfQueued<R>(call: () => Promise<R>): Promise<R> {
   const errors: unknown[] = []
