@@ -26,6 +26,11 @@ function fixedPartOf({ key, base64, ttl }: StoredKey): string {
   return `${key} ${ttl === undefined ? 'stays' : 'expires'} ${bytes.toString('hex')}`
 }
 
+/** The cache's state now ends with the layout of its markers, which reveals a move to Redis Cluster. */
+function withLayout(stored: StoredKey): StoredKey {
+  return stored.key === 'mtaio#//format' ? { ...stored, base64: btoa(`${atob(stored.base64)} single`) } : stored
+}
+
 it('the current build reads the format 2 sample that release 1.0.0 wrote', async () => {
   expect(await replay(recorded.keys)).toStrictEqual(EXPECTED)
 })
@@ -33,7 +38,7 @@ it('the current build reads the format 2 sample that release 1.0.0 wrote', async
 it('the current build writes the same keys and bytes for the format 2 sample as release 1.0.0', async () => {
   const { keys, slotted } = await record()
   // 1.x also noted the time of its last invalidation, for the sake of format 1.
-  const expected = recorded.keys.filter(({ key }) => !key.endsWith('#//invalidated'))
+  const expected = recorded.keys.filter(({ key }) => !key.endsWith('#//invalidated')).map(withLayout)
   // The log of running scans is an addition, and it holds nothing that must outlive an upgrade.
   const isScanLog = ({ key }: StoredKey) => key === 'mtaio#//scans'
   expect(keys.filter(isScanLog)).toEqual([expect.objectContaining({ ttl: expect.any(Number) })])
