@@ -1,7 +1,7 @@
 /** A writer that names many calls, each with an `undefined` argument, and reads once per row. */
 import { TTLCache } from '@mtaio/core'
+import { cacheEvict, entryOf, memoize } from '@mtaio/decorators'
 import { expect, it, vi } from 'vitest'
-import { cacheEvict, entryOf, memoize } from '../index.js'
 
 function open() {
   const cache = new TTLCache()

@@ -1,9 +1,9 @@
 /** tsx and Wrangler compile with esbuild's `keepNames`, which adds a static block to every class. */
 import { TTLCache } from '@mtaio/core'
+import { memoize } from '@mtaio/decorators'
 import { CacheKeyError } from '@mtaio/exceptions'
 import { transformSync } from 'esbuild'
 import { describe, expect, it } from 'vitest'
-import { memoize } from '../index.js'
 
 describe.each([
   { target: 'esnext', minify: false },
