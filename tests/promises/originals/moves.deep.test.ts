@@ -1,4 +1,5 @@
 /** Moves to and from Redis Cluster, with several processes, interruptions, the CLI, and data of release 3.0.0. */
+import { once } from 'node:events'
 import type { Cache } from '@mtaio/core'
 import { DistributedCache, migrate } from '@mtaio/distributed'
 import { Redis } from 'ioredis'
@@ -11,6 +12,7 @@ import { FaultProxy } from '#kit/faults/fault-proxy.js'
 import { exportFrom, importInto, startSwitchable } from '#kit/servers/moved-data.js'
 import { closeAfterTest, requireRedis, startRedisServer } from '#kit/servers/redis-server.js'
 import { command, startRedisCluster } from '#kit/servers/redis-topologies.js'
+import { backupMarkerKey, KeySpace } from '../../../packages/distributed/src/redis/format/keys.js'
 import { slotOf } from '../../../packages/distributed/src/redis/format/slot.js'
 import { textOf } from '../../../packages/distributed/src/redis/transport/protocol/reply.js'
 import { type OldBuild, oldBuild } from '../../releases/old-build.js'
@@ -203,6 +205,60 @@ describe.runIf(requireRedis()).each(['toCluster', 'toSingle'] as const)('after a
   })
 })
 
+describe.runIf(requireRedis()).each(['toCluster', 'toSingle'] as const)('an evicting server, moved %s', (to) => {
+  const ids = Array.from({ length: 3000 }, (_, i) => String(i))
+  const infoOf = async (server: Server, field: string) =>
+    Number(new RegExp(`^${field}:(\\d+)`, 'm').exec(textOf(await command(server, 'INFO')))![1])
+  const countIn = async (cache: Cache) => (await Promise.all(ids.map((id) => cache.has(id)))).filter(Boolean).length
+
+  async function startWithRoom(bytes: number, namespaceOf: (cache: Cache) => Cache) {
+    const server = await startSwitchable()
+    if (to === 'toSingle') await server.toCluster()
+    await use(server, (cache) => Promise.all(ids.map((id) => namespaceOf(cache).set(id, id, { ttl: '1h' }))))
+    await server[to]()
+    // Otherwise, the first use of each command takes memory for a histogram, whichever client sends it.
+    await command(server, 'CONFIG', 'SET', 'latency-tracking', 'no')
+    const limit = (await infoOf(server, 'used_memory')) + bytes
+    await command(server, 'CONFIG', 'SET', 'maxmemory', limit, 'maxmemory-policy', 'volatile-lru')
+    return server
+  }
+
+  it('keeps every session until it has room, whoever asks', async () => {
+    const server = await startWithRoom(300_000, sessionsOf)
+    const refusal = { code: 'MOVED_DATA', cause: { code: 'SERVER_FULL' } }
+    expect(await json(['migrate', '--url', urlOf(server)])).toMatchObject({ error: { code: 'SERVER_FULL' } })
+    const cache = openCache([server], PATIENT)
+    const sessions = sessionsOf(cache)
+    await expect(cache.get('page')).rejects.toMatchObject(refusal)
+    await expect(sessions.get('1')).rejects.toMatchObject(refusal)
+    await use(server, (worker) => expect(worker.get('page')).rejects.toMatchObject(refusal))
+    expect(await infoOf(server, 'evicted_keys')).toBe(0)
+
+    await command(server, 'CONFIG', 'SET', 'maxmemory', '64mb')
+    expect(await countIn(sessions)).toBe(ids.length)
+  }, 60_000)
+
+  it.runIf(to === 'toCluster')('stops between steps once the room is used up', { timeout: 60_000 }, async () => {
+    const server = await startWithRoom(2 ** 21 + 250_000, sessionsOf)
+    const sessions = sessionsOf(openCache([server], PATIENT))
+    await expect(sessions.get('1')).rejects.toMatchObject({ code: 'MOVED_DATA' })
+    expect(await stateOn(server)).toContain('moving')
+    await command(server, 'CONFIG', 'SET', 'maxmemory', '64mb')
+    expect(await countIn(sessions)).toBe(ids.length)
+  })
+
+  it('starts without a step if its data can be reloaded', async () => {
+    const cache = openCache([await startWithRoom(300_000, (root) => root)], PATIENT)
+    await vi.waitFor(() => cache.set('page', 'new'), SOON)
+    expect(await cache.get('page')).toBe('new')
+  }, 60_000)
+
+  it('is converted by migrate --discard', async () => {
+    const server = await startWithRoom(1_500_000, sessionsOf)
+    expect(await json(['migrate', '--discard', '--url', urlOf(server)])).toMatchObject({ isDone: true })
+  }, 60_000)
+})
+
 describe.runIf(requireRedis())('a process that keeps running while its server leaves Redis Cluster', () => {
   it("is refused instead of undoing a newer client's conversion", async () => {
     const server = await startSwitchable()
@@ -304,6 +360,31 @@ describe.runIf(requireRedis())('data of release 3.0.0', () => {
     await useOld(server, (cache) => sessionsOf(cache).set('key', 'second'))
     await use(server, async (cache) => expect(await sessionsOf(cache).get('key')).toBe('second'))
   }, 60_000)
+
+  it("invalidates tags on a cluster that hasn't moved, while the shard that would show a move is down", async () => {
+    const cluster = await startRedisCluster({ replicas: false })
+    for (const master of cluster.masters) await command(master, 'CONFIG', 'SET', 'cluster-require-full-coverage', 'no')
+    const seed = await cluster.ownerOf(slotOf('mtaio#//format'))
+    const marker = new KeySpace('mtaio').markers[0]!
+    const owners = await Promise.all([marker, backupMarkerKey(marker)].map((key) => cluster.ownerOf(slotOf(key))))
+    const down = owners.find((owner) => owner !== seed)!
+    await useOld(seed, beginEra('a'))
+    const state = await stateOn(seed)
+    down.process.kill('SIGKILL')
+    await once(down.process, 'exit')
+
+    const countInvalidations = async (cache: Cache): Promise<number> => {
+      cache.on('error', () => undefined)
+      const outcomes = await Promise.allSettled(Array.from({ length: 12 }, (_, i) => cache.deleteByTag(`tag ${i}`)))
+      await cache.close()
+      return outcomes.filter(({ status }) => status === 'fulfilled').length
+    }
+    const options = { nodes: urlOf(seed), operationTimeout: 2 }
+    const before = await countInvalidations(new release.distributed.DistributedCache(options))
+    expect(before).toBeGreaterThan(0)
+    expect(await countInvalidations(new DistributedCache(options))).toBe(before)
+    expect(await stateOn(seed)).toBe(state)
+  }, 90_000)
 
   it.each(['one server', 'a cluster'])('costs only the first start on %s more commands', async (kind) => {
     const server = await startSwitchable()

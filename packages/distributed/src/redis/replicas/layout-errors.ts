@@ -20,6 +20,10 @@ export function convertingError(server: RemoteServer): CacheError {
 }
 
 export function conversionFailedError(server: RemoteServer, cause: Error): CacheError {
+  if (cause instanceof CacheConfigError && cause.code === 'SERVER_FULL') {
+    const step = `raise the server's maxmemory, or to accept that loss, ${MIGRATE}, and --discard`
+    return refusal(server, `but converting it could evict data that can't be reloaded: ${step}`, cause)
+  }
   const text = `but its conversion has failed, and the next call tries again: ${cause.message}`
   if (!isTransient(cause)) return refusal(server, text, cause)
   return new CacheConnectionError(`${subjectOf(server)} ${text}`, { node: server.id, code: 'CATCHING_UP', cause })

@@ -18,11 +18,11 @@ export function chooseSlotStrategy(replicas: ReplicaSet): SlotStrategyChoice {
     get current() {
       return transport.isSlotted ? slotted : single
     },
-    convertMovedData(serverId, onStep) {
+    convertMovedData(serverId, options) {
       const [from, to] = transport.isSlotted ? [single, slotted] : [slotted, single]
       // The address may have turned out to be one of several that lead to the same cluster or master.
       const server = replicas.byId(serverId) ?? replicas.all[0]!
-      return convertMovedData({ replicas, server, from, to, onStep })
+      return convertMovedData({ replicas, server, from, to, ...options })
     },
   }
 }

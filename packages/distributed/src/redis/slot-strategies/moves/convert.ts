@@ -15,6 +15,7 @@ import { currentState, FORMAT_TTL, layoutIn } from '../../format/old-data.js'
 import type { MoveProgress } from '../../per-server/slot-strategy.js'
 import { textOf } from '../../transport/protocol/reply.js'
 import { copyMarkers } from './copy-markers.js'
+import { EvictionGuard } from './eviction-guard.js'
 import { Move, type MoveSettings } from './move.js'
 import { restampEntries } from './restamp.js'
 import { survey } from './survey.js'
@@ -25,9 +26,11 @@ const POLL_EVERY = 100
 export async function convertMovedData(settings: MoveSettings): Promise<MoveProgress> {
   const move = new Move(settings)
   const { timers, deps } = move.replicas
+  const guard = new EvictionGuard(move, settings.mayEvict)
+  await guard.announceOriginals()
   while ((await storedLayout(move)) !== move.to.kind) {
     if (await move.takeLease()) {
-      await timers.keptAlive(() => convert(move).finally(() => move.releaseLease()))
+      await timers.keptAlive(() => convert(move, guard).finally(() => move.releaseLease()))
       break
     }
     await new Promise<void>((resolve) => deps.clock.setTimer(resolve, POLL_EVERY))
@@ -35,18 +38,21 @@ export async function convertMovedData(settings: MoveSettings): Promise<MoveProg
   return move.counts
 }
 
-async function convert(move: Move): Promise<void> {
+async function convert(move: Move, guard: EvictionGuard): Promise<void> {
   const { from, to } = move
   // The lease's previous holder may have just finished.
   const stored = await storedLayout(move)
   if (stored === to.kind) return
+  // Each refused call tries again, so don't scan first if the state already shows a move.
+  if (stored !== undefined) await guard.check()
   const { hasMoved, outdated } = stored === 'moving' ? { hasMoved: true, outdated: undefined } : await survey(move)
   if (outdated !== undefined) await deleteMarkers(move, outdated)
   if (hasMoved && outdated !== from.kind) {
+    await guard.check()
     await storeLayout(move, 'moving')
     // A namespace's markers in different slots have different stamps, so no one marker can replace them.
-    const areCopied = from.kind === 'single' && (await copyMarkers(move))
-    if (!areCopied) await restampEntries(move)
+    const areCopied = from.kind === 'single' && (await copyMarkers(move, guard))
+    if (!areCopied) await restampEntries(move, guard)
     await deleteMarkers(move, from.kind)
   }
   await storeLayout(move, to.kind)

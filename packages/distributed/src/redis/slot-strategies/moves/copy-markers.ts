@@ -5,16 +5,18 @@
 import type { KeySpace } from '../../format/keys.js'
 import { encodeMarker, type Marker } from '../../format/marker.js'
 import type { Command } from '../../transport/protocol/reply.js'
+import type { EvictionGuard } from './eviction-guard.js'
 import type { EntryKey, Move } from './move.js'
 
 type Copies = readonly (readonly [key: string, marker: Marker])[]
 
 /** Resolves to false if some names were taken by markers with other stamps, whose entries then have to be restamped. */
-export async function copyMarkers(move: Move): Promise<boolean> {
+export async function copyMarkers(move: Move, guard: EvictionGuard): Promise<boolean> {
   const spaces = new SpaceMarkers(move)
   let isComplete = true
   for await (const keys of move.scan(move.cache.entryOrMarkerPattern)) {
     const copies = await Promise.all([spaces.copiesFor(move.entriesAmong(keys)), tagCopiesAmong(move, keys)])
+    await guard.check()
     if (!(await store(move, copies.flat()))) isComplete = false
   }
   return isComplete

@@ -18,7 +18,7 @@ import { decodeMarker, decodeMarkers, type Marker } from '../../format/marker.js
 import type { KeyLayout } from '../../per-server/key-layout.js'
 import type { OperationContext } from '../../per-server/operation-context.js'
 import type { Replica } from '../../per-server/replica.js'
-import type { MoveProgress } from '../../per-server/slot-strategy.js'
+import type { MoveOptions } from '../../per-server/slot-strategy.js'
 import { MAX_SCAN_COUNT, readAll, scanServer, sendWithRetry } from '../../replicas/repair/scan.js'
 import type { ReplicaSet } from '../../replicas/replica-set.js'
 import type { Command, Reply } from '../../transport/protocol/reply.js'
@@ -29,13 +29,12 @@ const RENEW_EVERY = 1000
 /** The most keys that one step handles, so that it ends well within the lease. */
 const KEYS_PER_STEP = 500
 
-export interface MoveSettings {
+export interface MoveSettings extends MoveOptions {
   readonly replicas: ReplicaSet
   readonly server: Replica
   /** The layout that the server doesn't use. */
   readonly from: KeyLayout
   readonly to: KeyLayout
-  readonly onStep: ((progress: MoveProgress) => void) | undefined
 }
 
 export interface EntryKey {
@@ -84,8 +83,9 @@ export class Move {
   async nextStep(): Promise<OperationContext> {
     this.#beginStep()
     const age = this.replicas.deps.clock.now() - this.#leasedAt
-    const isHeld = age < RENEW_EVERY || (age < LEASE && (await this.#lease('XX', this.#withinLease())))
-    if (!isHeld) throw this.server.catchingUp('was not converted, because this process stalled')
+    if (age >= LEASE) throw this.server.catchingUp('was not converted, because this process stalled')
+    const isHeld = age < RENEW_EVERY || (await this.#lease('XX', this.#withinLease()))
+    if (!isHeld) throw this.server.catchingUp("has lost the conversion's lease, which a full server may evict")
     return this.#withinLease()
   }
 

@@ -10,16 +10,18 @@ import type { OperationContext } from '../../per-server/operation-context.js'
 import { ttlOf } from '../../per-server/record-writes.js'
 import { tryServersInOrder } from '../../replicas/retry.js'
 import { splitForCopying } from '../../replicas/transfers/slices.js'
+import type { EvictionGuard } from './eviction-guard.js'
 import type { EntryKey, Move } from './move.js'
 
 interface Entry extends EntryKey {
   readonly record: StoredRecord
 }
 
-export async function restampEntries(move: Move): Promise<void> {
+export async function restampEntries(move: Move, guard: EvictionGuard): Promise<void> {
   for await (const keys of move.scan(move.cache.patternBelow)) {
     for (const slice of await splitForCopying(move.replicas, move.entriesAmong(keys), move.server)) {
       const entries = await validAmong(move, await readEntries(move, slice))
+      await guard.check()
       const call = await move.nextStep()
       await Promise.all(entries.map((entry) => restamp(move, entry, call)))
     }

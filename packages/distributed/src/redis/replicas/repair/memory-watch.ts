@@ -1,11 +1,15 @@
 /**
- * Stops a migration before it causes evictions. Converted entries are larger and each tag gets a marker, so a full
- * server evicts keys to make room, and each evicted marker invalidates more entries. Under `noeviction`, the writes
- * fail instead.
+ * Stops a conversion of old or moved data before it causes evictions. Converted data has larger entries or more markers,
+ * so a full server evicts keys to make room, and each evicted marker invalidates more entries. Under `noeviction`, the
+ * writes fail instead.
  */
 import { CacheConfigError } from '@mtaio/exceptions'
-import type { Replica } from '../per-server/replica.js'
-import type { MigrationRun } from './run.js'
+import type { OperationContext } from '../../per-server/operation-context.js'
+import type { Replica } from '../../per-server/replica.js'
+import { textOf } from '../../transport/protocol/reply.js'
+import type { NetworkTransport } from '../../transport/transport.js'
+import type { ReplicaSet } from '../replica-set.js'
+import { sendWithRetry } from './scan.js'
 
 const MIB = 1024 * 1024
 /** The free memory needed for a page of entries and its command buffers, as a bounded fraction of `maxmemory`. */
@@ -15,20 +19,39 @@ export class MemoryWatch {
   /** `evicted_keys` of each server at the first check. */
   readonly #evictedBefore = new Map<Replica, number>()
 
-  constructor(private readonly run: MigrationRun) {}
+  constructor(private readonly replicas: ReplicaSet) {}
 
   /**
    * Checks the server's memory, unless INFO is unavailable.
    *
    * @throws CacheConfigError if the server is about to evict keys or has started to.
    */
-  async check(replica: Replica): Promise<void> {
-    const infos = await this.run.askMasters(replica, ['INFO'])
+  async check(replica: Replica, call: OperationContext): Promise<void> {
+    const infos = await this.#infoOfMasters(replica, call)
     if (infos === undefined) return
     const evicted = infos.reduce((sum, info) => sum + numberIn(info, 'evicted_keys'), 0)
     const before = this.#evictedBefore.getOrInsert(replica, evicted)
     if (evicted > before) throw serverIsFull(replica, `has evicted ${evicted - before} keys during the migration`)
     if (infos.some(isAboutToEvict)) throw serverIsFull(replica, 'is nearly full, and would evict entries to make room')
+  }
+
+  /** Returns the INFO of each master behind a replica, or `undefined` if that's unavailable. */
+  async #infoOfMasters(replica: Replica, call: OperationContext): Promise<string[] | undefined> {
+    const transport = this.replicas.deps.transport as Partial<NetworkTransport>
+    try {
+      const { kind, servers } = await transport.describe!(replica.id, call)
+      // This kind of endpoint may route each command to a different server.
+      if (kind === 'slotted') return undefined
+      const masters = servers.filter(({ role }) => role === 'master')
+      const replies = masters.map((server) =>
+        kind === 'cluster'
+          ? server.request(['INFO'], call)
+          : sendWithRetry(this.replicas, replica, ['INFO'], call, (reply) => reply),
+      )
+      return (await Promise.all(replies)).map(textOf)
+    } catch {
+      return undefined
+    }
   }
 }
 
