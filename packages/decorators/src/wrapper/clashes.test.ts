@@ -149,10 +149,15 @@ describeConventions(({ run }) => {
     await expect(second.find('1')).rejects.toThrow(/both have the namespace/)
   })
 
-  it("shares an original with a bundler's renamed copy", async () => {
+  it.each([
+    ['Users2', 'Users'],
+    ['_Users', '_Users2'],
+    ['_Users', 'Users2'],
+    ['Users$1', 'Users$2'],
+  ])("shares an original between %s and %s, which are a bundler's copies", async (...names) => {
     const cache = new TTLCache().namespace('tokens', { originals: true })
-    const [copy, source] = ['Users2', 'Users'].map((name) => service(name, cache))
-    expect([await copy.find('1'), await source.find('1')]).toEqual(['Users2', 'Users2'])
+    const [first, second] = names.map((name) => service(name, cache))
+    expect([await first.find('1'), await second.find('1')]).toEqual([names[0], names[0]])
   })
 
   it.each([
