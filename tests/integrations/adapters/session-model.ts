@@ -181,8 +181,8 @@ export async function checkLaterConflict(send: Send, seed: number): Promise<void
   const { message: _, ...expected } = simulate(pages.flat(), INITIAL)
   const story = pages.flat().map(({ text }) => text)
   const hasReturned = (name: string) => new RegExp(`delete ${name},.*(?<!\\.)${name} = `).test(story.join())
-  // A rollback restores no value to a new login, and a field that comes and goes may be overwritten.
-  if (hasReturned('user')) expected.cart = expect.any(Number)
+  // A rollback restores no value after a logout or login, and a field that comes and goes may be overwritten.
+  if (story.some((text) => text.includes('user'))) expected.cart = expect.any(Number)
   if (hasReturned('theme')) for (const session of [result, expected]) delete session.theme
   expect(result, JSON.stringify({ seed, pages: pages.map((page) => page.map(({ text }) => text)) })).toEqual(expected)
 }

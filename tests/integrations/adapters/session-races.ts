@@ -110,7 +110,7 @@ export function describeSessionRaces(serve: () => Promise<Send>): void {
     it.each<[string, Handler, Fields]>([
       ['takes a nested flash message', (session) => delete session.flash.info, { flash: {} }],
       ['adds a field', (session) => (session.theme = 'dark'), { theme: 'dark' }],
-      ['logs out', logOut, { user: undefined }],
+      ['logs out, except that it restores no value', logOut, { user: undefined, balance: 5 }],
       ['spends money too', (session) => session.balance--, { balance: 4 }],
     ])('if it takes back the first one after another page %s', async (_name, page, changes) => {
       const initial = { user: 'ada', flash: { info: 'Saved' }, balance: 10 }
@@ -119,7 +119,7 @@ export function describeSessionRaces(serve: () => Promise<Send>): void {
         await call(Object.assign(session, { busy: session.user, balance: session.balance - 5 }), 'save')
         await call(Object.assign(session, { step: 2 }), 'save')
         await visitor.request(page)
-        Object.assign(session, { busy: false, balance: session.balance + 5 })
+        Object.assign(session, { busy: false, step: null, balance: session.balance + 5 })
         session.flash.error = 'Declined'
       })
       const result = await visitor.race({ ...initial, message: 'Saved' }, slow, takeMessage)
@@ -135,6 +135,44 @@ export function describeSessionRaces(serve: () => Promise<Send>): void {
       })
       const result = await visitor.race({ ...ADA, role: 'admin' }, slow, takeMessage)
       expect(result).toEqual({ user: 'bob', loggedIn: true, role: 'customer' })
+    })
+
+    it.each<[string, Fields]>([
+      ['a logout', { user: null, role: 'customer' }],
+      ['a logout to a guest', { user: 'guest', role: 'customer' }],
+      ["bob's login", { user: 'bob', role: 'customer' }],
+    ])('except that a rollback restores no role after %s', async (_name, fields) => {
+      const visitor = await visit()
+      const slow = late(async (session) => {
+        await call(Object.assign(session, { role: session.user && 'customer' }), 'save')
+        await visitor.request((page) => Object.assign(page, fields))
+        session.role = 'admin'
+      })
+      expect(await visitor.race({ user: 'ada', role: 'admin', message: 'Saved' }, slow, takeMessage)).toEqual(fields)
+    })
+
+    it('except that a rollback keeps a flag that another login has set again', async () => {
+      const visitor = await visit()
+      const slow = late(async (session) => {
+        await call(Object.assign(session, { needsCode: Boolean(session.user) }), 'save')
+        await visitor.request((page) => Object.assign(page, { user: null, needsCode: null }))
+        await visitor.request((page) => Object.assign(page, { user: 'bob', needsCode: true }))
+        session.needsCode = false
+      })
+      const result = await visitor.race({ user: 'ada', message: 'Saved' }, slow, takeMessage)
+      expect(result).toEqual({ user: 'bob', needsCode: true })
+    })
+
+    it("except that a rollback keeps the request's other changes, such as its own logout", async () => {
+      const visitor = await visit()
+      const slow = late(async (session) => {
+        await call(Object.assign(session, { busy: true }), 'save')
+        await call(Object.assign(session, { user: 'guest' }), 'save')
+        await visitor.request((page) => (page.theme = 'dark'))
+        session.busy = false
+      })
+      const result = await visitor.race({ user: 'ada', message: 'Saved' }, slow, takeMessage)
+      expect(result).toEqual({ user: 'guest', theme: 'dark' })
     })
 
     it('except for a nested logout, which is never rolled back', async () => {
@@ -337,14 +375,14 @@ export function describeSessionRaces(serve: () => Promise<Send>): void {
       }
     })
 
-    it('catches up when a conflict ends, and only rolls back the save that it has taken back', async () => {
+    it('catches up when a conflict ends, and only rolls back the field that it has taken back', async () => {
       const { visitor, receive, kept } = await connect()
       await visitor.request(takeMessage)
       const receiveWhile = (busy: boolean) => Object.assign(kept, { busy }) && receive()
       for (const busy of [true, false, false, true]) await receiveWhile(busy)
       await visitor.request((session) => (session.notice = 'New'))
       await receiveWhile(false)
-      expect(await visitor.read()).toMatchObject({ count: 3, busy: false, notice: 'New' })
+      expect(await visitor.read()).toMatchObject({ count: 4, busy: false, notice: 'New' })
       await visitor.request((session) => delete session.notice)
       await receive()
       expect(await visitor.read()).toMatchObject({ count: 6, busy: false })

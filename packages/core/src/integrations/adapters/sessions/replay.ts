@@ -110,7 +110,7 @@ function isPartOf(part: unknown, whole: unknown): boolean {
 }
 
 /** Whether a value, or a field in it at any depth, has been emptied. */
-export function hasLost(before: unknown, after: unknown): boolean {
+function hasLost(before: unknown, after: unknown): boolean {
   if (!isObject(before) || !after) return Boolean(before) && !after
   return Object.keys(before).some((name) => hasLost(before[name], Object(after)[name]))
 }

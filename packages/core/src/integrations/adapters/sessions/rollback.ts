@@ -1,63 +1,51 @@
 /**
- * Rolls back a request's replayed saves if a discarded one would have taken them back. Otherwise, a debit would last
- * without its refund, or a temporary role would stay. Older saves stand, because a WebSocket may have made them hours ago.
+ * Rolls back the changes of a request's replayed saves that a discarded one would have taken back. Otherwise, a debit
+ * would last without its refund, or a temporary role would stay. Its other changes stand, because one may be a logout.
  */
 import { fieldsSetAgain, isSet, type StoredSession } from './cleared-fields.js'
 import type { UnreadFields } from './field-uses.js'
-import { changedFields, hasLost, isEqual, type Race, withFields } from './replay.js'
+import { changedFields, isEqual, type Race, withFields } from './replay.js'
 
 /** Bounds the memory of a connection that keeps saving. */
 const MAX_SAVES = 16
 
-interface FieldChange {
-  readonly name: string
-  readonly before: unknown
-  readonly after: unknown
-}
+/** Values by field name. */
+type Values = ReadonlyMap<string, unknown>
 
-/** The changes that each of a request's latest saves has stored, from oldest to newest. */
-export type History = ReadonlyArray<readonly FieldChange[]>
-
-interface Rollback {
-  /** The values to restore, by field. */
-  readonly values: ReadonlyMap<string, unknown>
-  /** The saves that stand. */
-  readonly history: History
-}
+/** The values that each of a request's latest saves has replaced, from oldest to newest. */
+export type History = readonly Values[]
 
 /** Adds a save that has changed these fields of the stored session. */
-export function withSave(
-  history: History,
-  names: readonly string[],
-  before: StoredSession,
-  after: StoredSession,
-): History {
-  const changes = names.map((name) => ({ name, before: before[name], after: after[name] }))
-  return changes.length === 0 ? history : [...history, changes].slice(-MAX_SAVES)
+export function withSave(history: History, names: readonly string[], before: StoredSession): History {
+  if (names.length === 0) return history
+  return [...history, new Map(names.map((name) => [name, before[name]]))].slice(-MAX_SAVES)
 }
 
-/** Works out what to restore when the save of `own`, which builds on `base`, is discarded. */
-export function rollBack(history: History, { base, own, stored }: Race, unread: UnreadFields | undefined): Rollback {
-  const isTakenBack = ({ name, before }: FieldChange): boolean =>
-    isSet(before) ? isEqual(own[name], before) : !isSet(own[name])
-  const starts = changedFields(base, own)
-    .map((name) => history.findLastIndex((save) => save.some((change) => change.name === name && isTakenBack(change))))
-    .filter((at) => at >= 0)
-  const start = Math.min(history.length, ...starts)
-  // Another user's login may have set a value that only happens to equal this request's.
-  const mayOnlyRemove = fieldsSetAgain(base, stored).some((name) => !unread?.untouched.has(name))
-  const values = new Map<string, unknown>()
-  for (const change of history.slice(start).flat().reverse()) {
-    const { name, before, after } = change
-    if (mayOnlyRemove && isSet(before)) continue
-    // Another request's later value stays, and so does a removal, which may be a logout.
-    const isCurrent = isEqual(values.has(name) ? values.get(name) : stored[name], after)
-    if (isCurrent && (!hasLost(before, after) || isTakenBack(change))) values.set(name, before)
+/** Returns the values to restore when the save of `own`, which builds on `base`, is discarded. */
+export function rollBack(history: History, race: Race, unread: UnreadFields | undefined): Values {
+  const { base, own, stored } = race
+  const takenBack = new Map<string, unknown>()
+  for (const name of changedFields(base, own)) {
+    const isOwnValue = (value: unknown): boolean => (isSet(value) ? isEqual(own[name], value) : !isSet(own[name]))
+    const replaced = history.findLast((values) => values.has(name) && isOwnValue(values.get(name)))
+    if (replaced !== undefined) takenBack.set(name, replaced.get(name))
   }
-  return { values, history: history.slice(0, start) }
+  // A logout or login may have set a lower role that happens to equal this request's, so restore no value after one.
+  const mayOnlyRemove = mayHaveOtherUser(race, takenBack, unread)
+  const setAgain = fieldsSetAgain(base, stored)
+  const isCurrent = (name: string): boolean => isEqual(stored[name], base[name]) && !setAgain.includes(name)
+  return new Map([...takenBack].filter(([name, value]) => isCurrent(name) && !(mayOnlyRemove && isSet(value))))
+}
+
+/** Whether others have changed a field that this request has used, apart from one that both edit, such as `flash`. */
+function mayHaveOtherUser({ base, own, stored }: Race, takenBack: Values, unread: UnreadFields | undefined): boolean {
+  const isEditedByBoth = (name: string): boolean =>
+    isSet(stored[name]) && !isEqual(own[name], base[name]) && !takenBack.has(name)
+  const changed = changedFields(base, stored).filter((name) => isSet(base[name]) && !isEditedByBoth(name))
+  return [...changed, ...fieldsSetAgain(base, stored)].some((name) => !unread?.untouched.has(name))
 }
 
 /** Returns a session's JSON with a rollback's values. */
-export function restore(session: StoredSession, { values }: Rollback): string {
+export function restore(session: StoredSession, values: Values): string {
   return JSON.stringify(withFields(session, [...values.keys()], (name) => values.get(name)))
 }
