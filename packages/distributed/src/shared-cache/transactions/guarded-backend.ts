@@ -24,7 +24,8 @@ function checkingAfterCommit<T>(
   expectedTags: readonly string[],
 ): StoreBackend<T> {
   const { client, store } = entries
-  const readWatched = (key: string, tags: readonly string[]): Promise<Lookup> => {
+  // If this threw synchronously, as `client.call` does after an abort, nothing would handle the read beside it.
+  const readWatched = async (key: string, tags: readonly string[]): Promise<Lookup> => {
     // There's no value to transfer, and unlike a header's read, this one can share a command with other reads.
     const options = { withValue: true, purpose: 'load', tags } as const
     return client.limit(entries.read(watchedKeyOf(key), options, client.call(settings)), settings.signal)
