@@ -1,5 +1,4 @@
 /** Moves to and from Redis Cluster, with several processes, interruptions, the CLI, and data of release 3.0.0. */
-import { once } from 'node:events'
 import type { Cache } from '@mtaio/core'
 import { DistributedCache, migrate } from '@mtaio/distributed'
 import { Redis } from 'ioredis'
@@ -361,29 +360,24 @@ describe.runIf(requireRedis())('data of release 3.0.0', () => {
     await use(server, async (cache) => expect(await sessionsOf(cache).get('key')).toBe('second'))
   }, 60_000)
 
-  it("invalidates tags on a cluster that hasn't moved, while the shard that would show a move is down", async () => {
-    const cluster = await startRedisCluster({ replicas: false })
-    for (const master of cluster.masters) await command(master, 'CONFIG', 'SET', 'cluster-require-full-coverage', 'no')
+  it('keeps moved data if tags are invalidated while the shard that shows the move hangs', async () => {
+    const [single, cluster] = await Promise.all([startRedisServer(), startRedisCluster({ replicas: false })])
+    await useOld(single, beginEra('a'))
+    await importInto(cluster.masters[0]!, single)
     const seed = await cluster.ownerOf(slotOf('mtaio#//format'))
     const marker = new KeySpace('mtaio').markers[0]!
     const owners = await Promise.all([marker, backupMarkerKey(marker)].map((key) => cluster.ownerOf(slotOf(key))))
-    const down = owners.find((owner) => owner !== seed)!
-    await useOld(seed, beginEra('a'))
-    const state = await stateOn(seed)
-    down.process.kill('SIGKILL')
-    await once(down.process, 'exit')
+    expect(owners).not.toContain(seed)
 
-    const countInvalidations = async (cache: Cache): Promise<number> => {
-      cache.on('error', () => undefined)
-      const outcomes = await Promise.allSettled(Array.from({ length: 12 }, (_, i) => cache.deleteByTag(`tag ${i}`)))
-      await cache.close()
-      return outcomes.filter(({ status }) => status === 'fulfilled').length
-    }
-    const options = { nodes: urlOf(seed), operationTimeout: 2 }
-    const before = await countInvalidations(new release.distributed.DistributedCache(options))
-    expect(before).toBeGreaterThan(0)
-    expect(await countInvalidations(new DistributedCache(options))).toBe(before)
-    expect(await stateOn(seed)).toBe(state)
+    for (const owner of owners) owner.process.kill('SIGSTOP')
+    const cache = new DistributedCache({ nodes: urlOf(seed), operationTimeout: 2 })
+    cache.on('error', () => undefined)
+    const outcomes = await Promise.allSettled(Array.from({ length: 12 }, (_, i) => cache.deleteByTag(`unrelated ${i}`)))
+    await cache.close().catch(() => undefined)
+    for (const owner of owners) owner.process.kill('SIGCONT')
+
+    expect(outcomes.filter(({ status }) => status === 'fulfilled')).toEqual([])
+    await vi.waitFor(() => use(seed, (restarted) => expectEra(restarted, 'a', 4)), SOON)
   }, 90_000)
 
   it.each(['one server', 'a cluster'])('costs only the first start on %s more commands', async (kind) => {
