@@ -151,6 +151,30 @@ export function describeSessionRaces(serve: () => Promise<Send>): void {
       expect(await visitor.race({ user: 'ada', role: 'admin', message: 'Saved' }, slow, takeMessage)).toEqual(fields)
     })
 
+    it('if it takes back the first one, and every request records its time', async () => {
+      const visitor = await visit()
+      const slow = late(async (session) => {
+        await call(Object.assign(session, { seen: 1, balance: session.user && session.balance - 5 }), 'save')
+        await visitor.request((page) => (page.seen = 2))
+        session.balance += 5
+      })
+      const result = await visitor.race({ user: 'ada', balance: 10, seen: 0, message: 'Saved' }, slow, takeMessage)
+      expect(result).toEqual({ user: 'ada', balance: 10, seen: 2 })
+    })
+
+    it("except that a rollback restores no role after bob's login, if it has also edited the user", async () => {
+      const visitor = await visit()
+      const bob = { user: { name: 'bob' }, role: 'customer' }
+      const slow = late(async (session) => {
+        await call(Object.assign(session, { role: 'customer' }), 'save')
+        await visitor.request((page) => Object.assign(page, bob))
+        session.user.seen = 1
+        session.role = 'admin'
+      })
+      const initial = { user: { name: 'ada' }, role: 'admin', message: 'Saved' }
+      expect(await visitor.race(initial, slow, takeMessage)).toEqual(bob)
+    })
+
     it('except that a rollback keeps a flag that another login has set again', async () => {
       const visitor = await visit()
       const slow = late(async (session) => {

@@ -104,7 +104,7 @@ export function withFields(
 }
 
 /** Whether `part` is `whole` with some fields deleted, or set to `null` or `false`. An array counts as one value. */
-function isPartOf(part: unknown, whole: unknown): boolean {
+export function isPartOf(part: unknown, whole: unknown): boolean {
   if (isObject(part) && isObject(whole)) return Object.keys(part).every((name) => isPartOf(part[name], whole[name]))
   return part === undefined || (!isSet(part) && isSet(whole)) || isEqual(part, whole)
 }

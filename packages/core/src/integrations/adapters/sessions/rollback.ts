@@ -4,7 +4,7 @@
  */
 import { fieldsSetAgain, isSet, type StoredSession } from './cleared-fields.js'
 import type { UnreadFields } from './field-uses.js'
-import { changedFields, isEqual, type Race, withFields } from './replay.js'
+import { changedFields, isEqual, isPartOf, type Race, withFields } from './replay.js'
 
 /** Bounds the memory of a connection that keeps saving. */
 const MAX_SAVES = 16
@@ -37,12 +37,14 @@ export function rollBack(history: History, race: Race, unread: UnreadFields | un
   return new Map([...takenBack].filter(([name, value]) => isCurrent(name) && !(mayOnlyRemove && isSet(value))))
 }
 
-/** Whether others have changed a field that this request has used, apart from one that both edit, such as `flash`. */
+/** Whether others have changed a field that this request has read or takes back. Any such field may identify the user. */
 function mayHaveOtherUser({ base, own, stored }: Race, takenBack: Values, unread: UnreadFields | undefined): boolean {
-  const isEditedByBoth = (name: string): boolean =>
-    isSet(stored[name]) && !isEqual(own[name], base[name]) && !takenBack.has(name)
-  const changed = changedFields(base, stored).filter((name) => isSet(base[name]) && !isEditedByBoth(name))
-  return [...changed, ...fieldsSetAgain(base, stored)].some((name) => !unread?.untouched.has(name))
+  const isUsed = (name: string): boolean => takenBack.has(name) || !unread?.all.has(name)
+  // A failed request usually adds a flash message to an object from which a page has taken another.
+  const isLikeFlash = (name: string): boolean =>
+    isSet(stored[name]) && isPartOf(stored[name], base[name]) && !isEqual(own[name], base[name]) && !takenBack.has(name)
+  const changed = changedFields(base, stored).filter((name) => isSet(base[name]) && !isLikeFlash(name))
+  return [...changed, ...fieldsSetAgain(base, stored)].some(isUsed)
 }
 
 /** Returns a session's JSON with a rollback's values. */
