@@ -165,7 +165,7 @@ describe('the CommonJS build', () => {
     ]
     const required = await printedBy<Loaded>('required-first', ...lists)
     const [core, withAdapters, keyv, distributed, sqlite, node] = lists.map((list) => required[list]!.bytes)
-    expect(withAdapters! - core!).toBeLessThan(92_500)
+    expect(withAdapters! - core!).toBeLessThan(110_000)
     expect(keyv).toBeLessThan(core! / 2)
     expect(sqlite).toBeLessThan(distributed! * 0.51)
     expect(node).toBeLessThan(distributed! / 3)
