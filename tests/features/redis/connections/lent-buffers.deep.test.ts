@@ -64,8 +64,13 @@ async function expectIntactCommands(
   const send = (command: Command) =>
     request(transport, nodes[0]!.id, command, { deadline: clock.now() + 50_000, once: true })
   await send(['PING'])
-  const echoes = await relay.underBackpressure((i) => send(['ECHO', Buffer.from(textAt(i))]))
-  expect(echoes.findIndex((echo, i) => textOf(echo) !== textAt(i))).toBe(-1)
+  await relay.underBackpressure((i) => send(['SET', `mtaio:key${i}`, Buffer.from(textAt(i))]))
+  // Only the commands are under test, so the replies mustn't back up too.
+  for (let from = 0; from < TICKS * PER_TICK; from += PER_TICK) {
+    const indexes = Array.from({ length: PER_TICK }, (_, i) => from + i)
+    const values = await Promise.all(indexes.map((i) => send(['GET', `mtaio:key${i}`])))
+    expect(values.map(textOf)).toEqual(indexes.map(textAt))
+  }
 }
 
 describe.runIf(requireRedis())('under backpressure,', { timeout: 60_000 }, () => {
