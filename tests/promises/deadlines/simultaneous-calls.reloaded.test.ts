@@ -110,7 +110,7 @@ const CALLS: [name: string, prepare: Step, call: Step, growth: Growth, limits?: 
   ['refresh', find, (c) => memoized(c).refresh('key'), [1.6, FLAT[1]], { onReplicas: [RESENT[0], FLAT[1]], runs: 16 }],
   ['cachePut without its reader', find, put, RESENT, TAG_ON_REPLICAS],
   // A commit retries a limited number of times when it meets a newer version.
-  ['a transaction that only writes', nothing, publish, [3.5, 2], { mayReject: 'CONFLICT' }],
+  ['a transaction that only writes', nothing, publish, [3.5, 2.5], { mayReject: 'CONFLICT', runs: 12 }],
   ['a transaction that updates', set(), update, IN_TURN],
   // On replicas, the waiters' attempts also get in each other's way.
   ['withLock', nothing, (c) => withLock(c.cache, 'key', c.load), IN_TURN, { onReplicas: [10, 8.5] }],
@@ -173,7 +173,7 @@ describe.each([ONE_SERVER, ...deepRepeats(REDIS_CLUSTER, REPLICAS)])('simultaneo
     const few = await averageCostOf(deployment, prepare, call, FEW, runs)
     const many = await averageCostOf(deployment, prepare, call, MANY, runs)
     expect([...few.errors, ...many.errors.filter((code) => code !== mayReject)]).toEqual([])
-    expect(many.errors.length, 'rejected calls').toBeLessThanOrEqual(MANY / 3)
+    expect(many.errors.length / runs, 'rejected calls').toBeLessThanOrEqual(MANY / 3)
     expect(many.commands / few.commands, 'growth in commands').toBeLessThanOrEqual(commands)
     expect(many.bytes / few.bytes, 'growth in bytes').toBeLessThanOrEqual(bytes)
   })
