@@ -9,8 +9,8 @@ importers:
   .:
     dependencies:
       '@ai-sdk/openai':
-        specifier: ^4.0.145
-        version: 4.0.145(zod@4.7.3)
+        specifier: ^4.0.149
+        version: 4.0.149(zod@4.7.3)
       '@apollo/server':
         specifier: ^6.0.1
         version: 6.0.1(graphql@17.2.0)(supports-color@10.2.2)
@@ -66,8 +66,8 @@ importers:
         specifier: ^7.10.1
         version: 7.10.1(prisma@7.10.1(@types/node@26.6.13)(@types/react@19.3.5)(magicast@0.5.5)(react-dom@19.3.1(react@19.3.1))(react@19.3.1))
       '@prisma/orm-postgres':
-        specifier: ^8.0.1
-        version: 8.0.1(@prisma/orm-family-sql@8.0.1(@prisma/orm-framework@8.0.1)(@prisma/orm-toolchain@8.0.1(@prisma/cli-engine@0.12.5(@prisma/management-api-sdk@1.134.0)(magicast@0.5.5))(@prisma/orm-framework@8.0.1)(magicast@0.5.5)))(@prisma/orm-framework@8.0.1)(@prisma/orm-target-postgres@8.0.1(@prisma/orm-family-sql@8.0.1(@prisma/orm-framework@8.0.1)(@prisma/orm-toolchain@8.0.1(@prisma/cli-engine@0.12.5(@prisma/management-api-sdk@1.134.0)(magicast@0.5.5))(@prisma/orm-framework@8.0.1)(magicast@0.5.5)))(@prisma/orm-framework@8.0.1)(@prisma/orm-toolchain@8.0.1(@prisma/cli-engine@0.12.5(@prisma/management-api-sdk@1.134.0)(magicast@0.5.5))(@prisma/orm-framework@8.0.1)(magicast@0.5.5))(@types/pg@8.23.1)(pg@8.23.1)(temporal-polyfill@1.0.9))(@prisma/orm-toolchain@8.0.1(@prisma/cli-engine@0.12.5(@prisma/management-api-sdk@1.134.0)(magicast@0.5.5))(@prisma/orm-framework@8.0.1)(magicast@0.5.5))(@types/pg@8.23.1)(pg@8.23.1)(temporal-polyfill@1.0.9)
+        specifier: ^8.1.0
+        version: 8.1.0(@prisma/orm-family-sql@8.1.0(@prisma/orm-framework@8.1.0)(@prisma/orm-toolchain@8.1.0(@prisma/cli-engine@0.12.5(@prisma/management-api-sdk@1.134.0)(magicast@0.5.5))(@prisma/orm-framework@8.1.0)(magicast@0.5.5)))(@prisma/orm-framework@8.1.0)(@prisma/orm-target-postgres@8.1.0(@prisma/orm-family-sql@8.1.0(@prisma/orm-framework@8.1.0)(@prisma/orm-toolchain@8.1.0(@prisma/cli-engine@0.12.5(@prisma/management-api-sdk@1.134.0)(magicast@0.5.5))(@prisma/orm-framework@8.1.0)(magicast@0.5.5)))(@prisma/orm-framework@8.1.0)(@prisma/orm-toolchain@8.1.0(@prisma/cli-engine@0.12.5(@prisma/management-api-sdk@1.134.0)(magicast@0.5.5))(@prisma/orm-framework@8.1.0)(magicast@0.5.5))(@types/pg@8.23.1)(pg@8.23.1)(temporal-polyfill@1.0.9))(@prisma/orm-toolchain@8.1.0(@prisma/cli-engine@0.12.5(@prisma/management-api-sdk@1.134.0)(magicast@0.5.5))(@prisma/orm-framework@8.1.0)(magicast@0.5.5))(@types/pg@8.23.1)(pg@8.23.1)(temporal-polyfill@1.0.9)
       '@prometheus-io/client':
         specifier: ^0.16.1
         version: 0.16.1
@@ -87,8 +87,8 @@ importers:
         specifier: ^8.23.1
         version: 8.23.1
       ai:
-        specifier: ^7.1.27
-        version: 7.1.27(zod@4.7.3)
+        specifier: ^7.1.30
+        version: 7.1.30(zod@4.7.3)
       axios:
         specifier: ^1.23.0
         version: 1.23.0(debug@4.4.3(supports-color@10.2.2))(supports-color@10.2.2)
@@ -159,8 +159,8 @@ importers:
         specifier: file:mikro-orm-6
         version: file:mikro-orm-6(mysql2@3.24.4(@types/node@26.6.13))(sqlite3@5.1.7(bluebird@3.7.2)(supports-color@10.2.2))(supports-color@10.2.2)
       mongoose:
-        specifier: ^9.15.1
-        version: 9.15.1(socks@2.8.11)
+        specifier: ^9.15.2
+        version: 9.15.2(socks@2.8.11)
       nestjs-cls:
         specifier: ^6.3.1
         version: 6.3.1(@nestjs/common@12.9.0(class-transformer@0.5.1)(reflect-metadata@0.2.2)(rxjs@7.8.2)(supports-color@10.2.2))(@nestjs/core@12.9.0)(reflect-metadata@0.2.2)(rxjs@7.8.2)
@@ -260,36 +260,34 @@ importers:
 
 packages:
 
-  '@ai-sdk/gateway@4.0.186':
-    resolution: {integrity: sha512-VPbnCspI8BAPJan8xUI9SAHixreqMZAvnIiO8PRM/Sv9lyRuVE2X+uLsC/kTq2Pz6vOnyK3avqdQqgt9oHS0pg==}
+  '@ai-sdk/core@7.1.30':
+    resolution: {integrity: sha512-z7qoasNlAlbkMkRwBFkd7M1GltTByBynGyc/eGw5yaZNHz9ZDmr/4QlTAlky6wMamyrxdbpOkdqyo+4ft4LiQg==}
+    engines: {node: '>=22'}
+
+  '@ai-sdk/gateway@4.0.189':
+    resolution: {integrity: sha512-81tPI7HmdXENeSEANcnlC9WvM18WsCmrhGvksHhBTl0+Y8vckpS62+jEvYgni/JTQ/M3kIP8HxtOgvZJIC9K9g==}
     engines: {node: '>=22'}
     peerDependencies:
       zod: ^3.25.76 || ^4.1.8
 
-  '@ai-sdk/openai@4.0.145':
-    resolution: {integrity: sha512-NpNdxt0+71Uo/AvRG0rjmybTO73aj6G8Lo1RQDqjq6sRKSECsxIfqExPNifAuqTNFMwBWqU67kI4hBiBSOSofA==}
+  '@ai-sdk/openai@4.0.149':
+    resolution: {integrity: sha512-daPVo6zYHFLuo+oGsRW43GnPwmrh8GXfuxeX0XUVci2lO8iEs3hEjbGTikyyrWevYdruXf+XFete/5unPc2UxA==}
     engines: {node: '>=22'}
     peerDependencies:
       zod: ^3.25.76 || ^4.1.8
 
-  '@ai-sdk/provider-utils@5.0.100':
-    resolution: {integrity: sha512-chek0w1PUK40AeYoNEhP4eYMEDL95WAxv/SuOM9vcdIwGjz1NzBd2O4/SHw8Qo3fZpvpIzGmRXsA8R1G26YEPA==}
+  '@ai-sdk/provider-utils-core@5.0.102':
+    resolution: {integrity: sha512-8BmvOi/xb74dqoV27/dQ66RS43s5X1tnAR0LakMm99L+UyldjSm7H9MbTVxrBvExRY6Wgc0+8g8g3WD5AXpqbw==}
+    engines: {node: '>=22'}
+
+  '@ai-sdk/provider-utils@5.0.102':
+    resolution: {integrity: sha512-xIWAyw2VFae82u/6joKfEnGwSQqB3fASelp83r/xFu8OGT6tjz0d8JuRuoOxcmNFyrpqdw3pHCyiFrgkjWhEZQ==}
     engines: {node: '>=22'}
     peerDependencies:
       zod: ^3.25.76 || ^4.1.8
 
-  '@ai-sdk/provider-utils@5.0.99':
-    resolution: {integrity: sha512-ipq+05Rc8X9CrtCHGBi/t9HUs6BQpW7rlAKp9ddCuJufNufdcbO7adsywg/FUswF0mzap+sGDrdls1K0PoYMlg==}
-    engines: {node: '>=22'}
-    peerDependencies:
-      zod: ^3.25.76 || ^4.1.8
-
-  '@ai-sdk/provider@4.0.43':
-    resolution: {integrity: sha512-DjOYOdZ3dzi5aexmgNpea2TXVOCFqgnfpMmOovSzo8QOXwVLHI4PiG6Xm6YPL283bcPzJ/lfv1QTtdD0HnzTmg==}
-    engines: {node: '>=22'}
-
-  '@ai-sdk/provider@4.0.44':
-    resolution: {integrity: sha512-SdqCO8NTZDR5tp6VXb+2yVouwf/0dhlxEhdwBAtL3IIGfPk9OlCbZTsLtAygV6Ny7e9MV/R5aEo7v1vlJJBifw==}
+  '@ai-sdk/provider@4.0.45':
+    resolution: {integrity: sha512-MjEuxQg3omTIHVkiwyMAmpSpU4/Zuc3A0sRBHDct9qH/sD6HwyGMA3NNi4xkZcJqeVmeoztfuBsGpb0UtI537g==}
     engines: {node: '>=22'}
 
   '@apollo/cache-control-types@1.1.0':
@@ -2080,31 +2078,31 @@ packages:
   '@prisma/management-api-sdk@1.134.0':
     resolution: {integrity: sha512-arIeTaPsXYdF/Mo9pvlFbi2rjFBlFc9JPWgTG5CxWocQF2MvPCkaRqVwCJf/zaK++VsmplgewwdPvHj4Insukw==}
 
-  '@prisma/orm-family-sql@8.0.1':
-    resolution: {integrity: sha512-N0DswOI2/LMSO7Svl/UzC32HN0SE/ysSme4NACx6YRTKNw8pucrKjV6oq+UGOB1rhCvcbnsO6DaS2lUCkam1Qw==}
+  '@prisma/orm-family-sql@8.1.0':
+    resolution: {integrity: sha512-6eVlCShG5AMpChiMDRSHPvpR9Ea+eUanuy2Lbj2f+DMOmhaYUJ+0AqoL75PDkCHhwjdDc+z4zpZcuec9KluLXA==}
     peerDependencies:
-      '@prisma/orm-framework': ~8.0.1
-      '@prisma/orm-toolchain': ~8.0.1
+      '@prisma/orm-framework': ~8.1.0
+      '@prisma/orm-toolchain': ~8.1.0
       typescript: '>=5.9'
     peerDependenciesMeta:
       typescript:
         optional: true
 
-  '@prisma/orm-framework@8.0.1':
-    resolution: {integrity: sha512-ndYuSy3QEtQE8HWx0WWi2E8fJxRqERxlM4xOda13RPUTSCY0S1GxH/qW/q4dPVhv7aQ6OqwIwN6z52iXDFhe6A==}
+  '@prisma/orm-framework@8.1.0':
+    resolution: {integrity: sha512-rqoEpLPT2Y78tkZ6QyDZsE0W7ujNr8XXnR37vmyZguP47XRTm2eQIjpnR9ae4zULy527zfWVwGEynchsY2xR4g==}
     peerDependencies:
       typescript: '>=5.9'
     peerDependenciesMeta:
       typescript:
         optional: true
 
-  '@prisma/orm-postgres@8.0.1':
-    resolution: {integrity: sha512-59ygCQd3+kH8nR2vM/jiyvbP8PIJi3ZjwNIPmYpyOJsZvU4tTfVBDcAUjnfu0ykzdstDQVpJ/lMhgxXdDC0u4A==}
+  '@prisma/orm-postgres@8.1.0':
+    resolution: {integrity: sha512-LrkjvWqfgOCfpJ4DkDn40eeiwfD8e2qHGECyPmMrAAuE9Bwe6zRDnbYawkrZXkFD9ZLtV+feCYaM0iAsjKhYoA==}
     peerDependencies:
-      '@prisma/orm-family-sql': ~8.0.1
-      '@prisma/orm-framework': ~8.0.1
-      '@prisma/orm-target-postgres': ~8.0.1
-      '@prisma/orm-toolchain': ~8.0.1
+      '@prisma/orm-family-sql': ~8.1.0
+      '@prisma/orm-framework': ~8.1.0
+      '@prisma/orm-target-postgres': ~8.1.0
+      '@prisma/orm-toolchain': ~8.1.0
       '@types/pg': ^8.20.0
       pg: ^8.22.0
       temporal-polyfill: ^1.0.8
@@ -2113,12 +2111,12 @@ packages:
       typescript:
         optional: true
 
-  '@prisma/orm-target-postgres@8.0.1':
-    resolution: {integrity: sha512-YxT84KWVnTbyKNy4RN9OEVw7dauCp4MbkJ+zTLAe5MtMErZU2EbZUU+trigvf5Ln5doq28e0leylaScbh5MRPw==}
+  '@prisma/orm-target-postgres@8.1.0':
+    resolution: {integrity: sha512-R6FzIxc/kNAF/s2hvbRYD2StAfOSxR0E+tGjw1hjDpeuDXrIguCvzP5U5BGH5Sf0exyTEJkVMtNyPY//WKXJrA==}
     peerDependencies:
-      '@prisma/orm-family-sql': ~8.0.1
-      '@prisma/orm-framework': ~8.0.1
-      '@prisma/orm-toolchain': ~8.0.1
+      '@prisma/orm-family-sql': ~8.1.0
+      '@prisma/orm-framework': ~8.1.0
+      '@prisma/orm-toolchain': ~8.1.0
       '@types/pg': ^8.20.0
       pg: ^8.22.0
       temporal-polyfill: ^1.0.8
@@ -2127,11 +2125,11 @@ packages:
       typescript:
         optional: true
 
-  '@prisma/orm-toolchain@8.0.1':
-    resolution: {integrity: sha512-6p4uXuHEVZJPJyvEhJh/xiWXtG19mNgAUj6mf0ffc2FfETZ5lCXysBlz4UBGrEBdYn3RhjE5KdqkRHFYMPXZSg==}
+  '@prisma/orm-toolchain@8.1.0':
+    resolution: {integrity: sha512-IH8Yzk/hbHnr2SpTpERdh5jimLFIazSGsp/32pEKDDpAx0fC6wqJTevQI2HDqGEphT6pVI9fyKWAgX5s0Q1jQw==}
     peerDependencies:
       '@prisma/cli-engine': 0.12.5
-      '@prisma/orm-framework': ~8.0.1
+      '@prisma/orm-framework': ~8.1.0
       typescript: '>=5.9'
     peerDependenciesMeta:
       typescript:
@@ -3162,8 +3160,8 @@ packages:
     resolution: {integrity: sha512-4I7Td01quW/RpocfNayFdFVk1qSuoh0E7JrbRJ16nH01HhKFQ88INq9Sd+nd72zqRySlr9BmDA8xlEJ6vJMrYA==}
     engines: {node: '>=8'}
 
-  ai@7.1.27:
-    resolution: {integrity: sha512-AojRlFe44VO6y/awaTupTDVwtN/9/K0YrZCZgcXazReu54X0fCiWw6db3K/p/WOaCuGdno6jlsaTcxQuijvGYg==}
+  ai@7.1.30:
+    resolution: {integrity: sha512-obz5n3AzWkytlFzxf/YFknWaP0c3pIiC7hBsif0iHlxBQQXE5Ce6wrlJMlwUXDQOeGvbgCyEP75STYpuN7oHww==}
     engines: {node: '>=22'}
     peerDependencies:
       zod: ^3.25.76 || ^4.1.8
@@ -5531,8 +5529,8 @@ packages:
       socks:
         optional: true
 
-  mongoose@9.15.1:
-    resolution: {integrity: sha512-pWNho8B4XP5IGpXGSXLIeoZnf80VHmFlUzEvQiicaG3RizB8UktIg8DcPQJi7SHd+qkbeDYuUnhQs1jkkkwcIg==}
+  mongoose@9.15.2:
+    resolution: {integrity: sha512-TkiSsPpKJkEqJyYatL+EDPTIoeYs7h8dzAEKa4MSaExr4C04+knxZUqdhxuVNtGSYnpNkfRLRC3XQx4uqpJbfw==}
     engines: {node: '>=20.19.0'}
 
   mpath@0.9.0:
@@ -7660,40 +7658,42 @@ packages:
 
 snapshots:
 
-  '@ai-sdk/gateway@4.0.186(zod@4.7.3)':
+  '@ai-sdk/core@7.1.30':
     dependencies:
-      '@ai-sdk/provider': 4.0.44
-      '@ai-sdk/provider-utils': 5.0.100(zod@4.7.3)
+      '@ai-sdk/provider': 4.0.45
+      '@ai-sdk/provider-utils-core': 5.0.102
+      '@standard-schema/spec': 1.1.0
+
+  '@ai-sdk/gateway@4.0.189(zod@4.7.3)':
+    dependencies:
+      '@ai-sdk/provider': 4.0.45
+      '@ai-sdk/provider-utils': 5.0.102(zod@4.7.3)
       '@vercel/oidc': 6.0.4
       zod: 4.7.3
 
-  '@ai-sdk/openai@4.0.145(zod@4.7.3)':
+  '@ai-sdk/openai@4.0.149(zod@4.7.3)':
     dependencies:
-      '@ai-sdk/provider': 4.0.43
-      '@ai-sdk/provider-utils': 5.0.99(zod@4.7.3)
+      '@ai-sdk/provider': 4.0.45
+      '@ai-sdk/provider-utils': 5.0.102(zod@4.7.3)
       zod: 4.7.3
 
-  '@ai-sdk/provider-utils@5.0.100(zod@4.7.3)':
+  '@ai-sdk/provider-utils-core@5.0.102':
     dependencies:
-      '@ai-sdk/provider': 4.0.44
+      '@ai-sdk/provider': 4.0.45
+      '@standard-schema/spec': 1.1.0
+      '@workflow/serde': 4.1.0
+      eventsource-parser: 3.1.2
+
+  '@ai-sdk/provider-utils@5.0.102(zod@4.7.3)':
+    dependencies:
+      '@ai-sdk/provider': 4.0.45
+      '@ai-sdk/provider-utils-core': 5.0.102
       '@standard-schema/spec': 1.1.0
       '@workflow/serde': 4.1.0
       eventsource-parser: 3.1.2
       zod: 4.7.3
 
-  '@ai-sdk/provider-utils@5.0.99(zod@4.7.3)':
-    dependencies:
-      '@ai-sdk/provider': 4.0.43
-      '@standard-schema/spec': 1.1.0
-      '@workflow/serde': 4.1.0
-      eventsource-parser: 3.1.2
-      zod: 4.7.3
-
-  '@ai-sdk/provider@4.0.43':
-    dependencies:
-      json-schema: 0.4.0
-
-  '@ai-sdk/provider@4.0.44':
+  '@ai-sdk/provider@4.0.45':
     dependencies:
       json-schema: 0.4.0
 
@@ -9362,10 +9362,10 @@ snapshots:
     dependencies:
       openapi-fetch: 0.14.0
 
-  '@prisma/orm-family-sql@8.0.1(@prisma/orm-framework@8.0.1)(@prisma/orm-toolchain@8.0.1(@prisma/cli-engine@0.12.5(@prisma/management-api-sdk@1.134.0)(magicast@0.5.5))(@prisma/orm-framework@8.0.1)(magicast@0.5.5))':
+  '@prisma/orm-family-sql@8.1.0(@prisma/orm-framework@8.1.0)(@prisma/orm-toolchain@8.1.0(@prisma/cli-engine@0.12.5(@prisma/management-api-sdk@1.134.0)(magicast@0.5.5))(@prisma/orm-framework@8.1.0)(magicast@0.5.5))':
     dependencies:
-      '@prisma/orm-framework': 8.0.1
-      '@prisma/orm-toolchain': 8.0.1(@prisma/cli-engine@0.12.5(@prisma/management-api-sdk@1.134.0)(magicast@0.5.5))(@prisma/orm-framework@8.0.1)(magicast@0.5.5)
+      '@prisma/orm-framework': 8.1.0
+      '@prisma/orm-toolchain': 8.1.0(@prisma/cli-engine@0.12.5(@prisma/management-api-sdk@1.134.0)(magicast@0.5.5))(@prisma/orm-framework@8.1.0)(magicast@0.5.5)
       '@standard-schema/spec': 1.1.0
       arktype: 2.2.10
       pathe: 2.0.3
@@ -9373,7 +9373,7 @@ snapshots:
       tinyglobby: 0.2.17
       ts-toolbelt: 9.6.0
 
-  '@prisma/orm-framework@8.0.1':
+  '@prisma/orm-framework@8.1.0':
     dependencies:
       '@standard-schema/spec': 1.1.0
       arktype: 2.2.10
@@ -9383,12 +9383,12 @@ snapshots:
       tinyglobby: 0.2.17
       uniku: 0.6.0
 
-  '@prisma/orm-postgres@8.0.1(@prisma/orm-family-sql@8.0.1(@prisma/orm-framework@8.0.1)(@prisma/orm-toolchain@8.0.1(@prisma/cli-engine@0.12.5(@prisma/management-api-sdk@1.134.0)(magicast@0.5.5))(@prisma/orm-framework@8.0.1)(magicast@0.5.5)))(@prisma/orm-framework@8.0.1)(@prisma/orm-target-postgres@8.0.1(@prisma/orm-family-sql@8.0.1(@prisma/orm-framework@8.0.1)(@prisma/orm-toolchain@8.0.1(@prisma/cli-engine@0.12.5(@prisma/management-api-sdk@1.134.0)(magicast@0.5.5))(@prisma/orm-framework@8.0.1)(magicast@0.5.5)))(@prisma/orm-framework@8.0.1)(@prisma/orm-toolchain@8.0.1(@prisma/cli-engine@0.12.5(@prisma/management-api-sdk@1.134.0)(magicast@0.5.5))(@prisma/orm-framework@8.0.1)(magicast@0.5.5))(@types/pg@8.23.1)(pg@8.23.1)(temporal-polyfill@1.0.9))(@prisma/orm-toolchain@8.0.1(@prisma/cli-engine@0.12.5(@prisma/management-api-sdk@1.134.0)(magicast@0.5.5))(@prisma/orm-framework@8.0.1)(magicast@0.5.5))(@types/pg@8.23.1)(pg@8.23.1)(temporal-polyfill@1.0.9)':
+  '@prisma/orm-postgres@8.1.0(@prisma/orm-family-sql@8.1.0(@prisma/orm-framework@8.1.0)(@prisma/orm-toolchain@8.1.0(@prisma/cli-engine@0.12.5(@prisma/management-api-sdk@1.134.0)(magicast@0.5.5))(@prisma/orm-framework@8.1.0)(magicast@0.5.5)))(@prisma/orm-framework@8.1.0)(@prisma/orm-target-postgres@8.1.0(@prisma/orm-family-sql@8.1.0(@prisma/orm-framework@8.1.0)(@prisma/orm-toolchain@8.1.0(@prisma/cli-engine@0.12.5(@prisma/management-api-sdk@1.134.0)(magicast@0.5.5))(@prisma/orm-framework@8.1.0)(magicast@0.5.5)))(@prisma/orm-framework@8.1.0)(@prisma/orm-toolchain@8.1.0(@prisma/cli-engine@0.12.5(@prisma/management-api-sdk@1.134.0)(magicast@0.5.5))(@prisma/orm-framework@8.1.0)(magicast@0.5.5))(@types/pg@8.23.1)(pg@8.23.1)(temporal-polyfill@1.0.9))(@prisma/orm-toolchain@8.1.0(@prisma/cli-engine@0.12.5(@prisma/management-api-sdk@1.134.0)(magicast@0.5.5))(@prisma/orm-framework@8.1.0)(magicast@0.5.5))(@types/pg@8.23.1)(pg@8.23.1)(temporal-polyfill@1.0.9)':
     dependencies:
-      '@prisma/orm-family-sql': 8.0.1(@prisma/orm-framework@8.0.1)(@prisma/orm-toolchain@8.0.1(@prisma/cli-engine@0.12.5(@prisma/management-api-sdk@1.134.0)(magicast@0.5.5))(@prisma/orm-framework@8.0.1)(magicast@0.5.5))
-      '@prisma/orm-framework': 8.0.1
-      '@prisma/orm-target-postgres': 8.0.1(@prisma/orm-family-sql@8.0.1(@prisma/orm-framework@8.0.1)(@prisma/orm-toolchain@8.0.1(@prisma/cli-engine@0.12.5(@prisma/management-api-sdk@1.134.0)(magicast@0.5.5))(@prisma/orm-framework@8.0.1)(magicast@0.5.5)))(@prisma/orm-framework@8.0.1)(@prisma/orm-toolchain@8.0.1(@prisma/cli-engine@0.12.5(@prisma/management-api-sdk@1.134.0)(magicast@0.5.5))(@prisma/orm-framework@8.0.1)(magicast@0.5.5))(@types/pg@8.23.1)(pg@8.23.1)(temporal-polyfill@1.0.9)
-      '@prisma/orm-toolchain': 8.0.1(@prisma/cli-engine@0.12.5(@prisma/management-api-sdk@1.134.0)(magicast@0.5.5))(@prisma/orm-framework@8.0.1)(magicast@0.5.5)
+      '@prisma/orm-family-sql': 8.1.0(@prisma/orm-framework@8.1.0)(@prisma/orm-toolchain@8.1.0(@prisma/cli-engine@0.12.5(@prisma/management-api-sdk@1.134.0)(magicast@0.5.5))(@prisma/orm-framework@8.1.0)(magicast@0.5.5))
+      '@prisma/orm-framework': 8.1.0
+      '@prisma/orm-target-postgres': 8.1.0(@prisma/orm-family-sql@8.1.0(@prisma/orm-framework@8.1.0)(@prisma/orm-toolchain@8.1.0(@prisma/cli-engine@0.12.5(@prisma/management-api-sdk@1.134.0)(magicast@0.5.5))(@prisma/orm-framework@8.1.0)(magicast@0.5.5)))(@prisma/orm-framework@8.1.0)(@prisma/orm-toolchain@8.1.0(@prisma/cli-engine@0.12.5(@prisma/management-api-sdk@1.134.0)(magicast@0.5.5))(@prisma/orm-framework@8.1.0)(magicast@0.5.5))(@types/pg@8.23.1)(pg@8.23.1)(temporal-polyfill@1.0.9)
+      '@prisma/orm-toolchain': 8.1.0(@prisma/cli-engine@0.12.5(@prisma/management-api-sdk@1.134.0)(magicast@0.5.5))(@prisma/orm-framework@8.1.0)(magicast@0.5.5)
       '@types/node': 26.1.2
       '@types/pg': 8.23.1
       arktype: 2.2.10
@@ -9400,11 +9400,11 @@ snapshots:
       temporal-spec: 1.0.1
       tinyglobby: 0.2.17
 
-  '@prisma/orm-target-postgres@8.0.1(@prisma/orm-family-sql@8.0.1(@prisma/orm-framework@8.0.1)(@prisma/orm-toolchain@8.0.1(@prisma/cli-engine@0.12.5(@prisma/management-api-sdk@1.134.0)(magicast@0.5.5))(@prisma/orm-framework@8.0.1)(magicast@0.5.5)))(@prisma/orm-framework@8.0.1)(@prisma/orm-toolchain@8.0.1(@prisma/cli-engine@0.12.5(@prisma/management-api-sdk@1.134.0)(magicast@0.5.5))(@prisma/orm-framework@8.0.1)(magicast@0.5.5))(@types/pg@8.23.1)(pg@8.23.1)(temporal-polyfill@1.0.9)':
+  '@prisma/orm-target-postgres@8.1.0(@prisma/orm-family-sql@8.1.0(@prisma/orm-framework@8.1.0)(@prisma/orm-toolchain@8.1.0(@prisma/cli-engine@0.12.5(@prisma/management-api-sdk@1.134.0)(magicast@0.5.5))(@prisma/orm-framework@8.1.0)(magicast@0.5.5)))(@prisma/orm-framework@8.1.0)(@prisma/orm-toolchain@8.1.0(@prisma/cli-engine@0.12.5(@prisma/management-api-sdk@1.134.0)(magicast@0.5.5))(@prisma/orm-framework@8.1.0)(magicast@0.5.5))(@types/pg@8.23.1)(pg@8.23.1)(temporal-polyfill@1.0.9)':
     dependencies:
-      '@prisma/orm-family-sql': 8.0.1(@prisma/orm-framework@8.0.1)(@prisma/orm-toolchain@8.0.1(@prisma/cli-engine@0.12.5(@prisma/management-api-sdk@1.134.0)(magicast@0.5.5))(@prisma/orm-framework@8.0.1)(magicast@0.5.5))
-      '@prisma/orm-framework': 8.0.1
-      '@prisma/orm-toolchain': 8.0.1(@prisma/cli-engine@0.12.5(@prisma/management-api-sdk@1.134.0)(magicast@0.5.5))(@prisma/orm-framework@8.0.1)(magicast@0.5.5)
+      '@prisma/orm-family-sql': 8.1.0(@prisma/orm-framework@8.1.0)(@prisma/orm-toolchain@8.1.0(@prisma/cli-engine@0.12.5(@prisma/management-api-sdk@1.134.0)(magicast@0.5.5))(@prisma/orm-framework@8.1.0)(magicast@0.5.5))
+      '@prisma/orm-framework': 8.1.0
+      '@prisma/orm-toolchain': 8.1.0(@prisma/cli-engine@0.12.5(@prisma/management-api-sdk@1.134.0)(magicast@0.5.5))(@prisma/orm-framework@8.1.0)(magicast@0.5.5)
       '@standard-schema/spec': 1.1.0
       '@types/node': 26.1.2
       '@types/pg': 8.23.1
@@ -9417,10 +9417,10 @@ snapshots:
       temporal-polyfill: 1.0.9
       temporal-spec: 1.0.1
 
-  '@prisma/orm-toolchain@8.0.1(@prisma/cli-engine@0.12.5(@prisma/management-api-sdk@1.134.0)(magicast@0.5.5))(@prisma/orm-framework@8.0.1)(magicast@0.5.5)':
+  '@prisma/orm-toolchain@8.1.0(@prisma/cli-engine@0.12.5(@prisma/management-api-sdk@1.134.0)(magicast@0.5.5))(@prisma/orm-framework@8.1.0)(magicast@0.5.5)':
     dependencies:
       '@prisma/cli-engine': 0.12.5(@prisma/management-api-sdk@1.134.0)(magicast@0.5.5)
-      '@prisma/orm-framework': 8.0.1
+      '@prisma/orm-framework': 8.1.0
       '@vercel/detect-agent': 1.2.3
       arktype: 2.2.10
       c12: 3.3.4(magicast@0.5.5)
@@ -10320,11 +10320,12 @@ snapshots:
       indent-string: 4.0.0
     optional: true
 
-  ai@7.1.27(zod@4.7.3):
+  ai@7.1.30(zod@4.7.3):
     dependencies:
-      '@ai-sdk/gateway': 4.0.186(zod@4.7.3)
-      '@ai-sdk/provider': 4.0.44
-      '@ai-sdk/provider-utils': 5.0.100(zod@4.7.3)
+      '@ai-sdk/core': 7.1.30
+      '@ai-sdk/gateway': 4.0.189(zod@4.7.3)
+      '@ai-sdk/provider': 4.0.45
+      '@ai-sdk/provider-utils': 5.0.102(zod@4.7.3)
       zod: 4.7.3
 
   ajv-formats@3.0.1:
@@ -12826,7 +12827,7 @@ snapshots:
     optionalDependencies:
       socks: 2.8.11
 
-  mongoose@9.15.1(socks@2.8.11):
+  mongoose@9.15.2(socks@2.8.11):
     dependencies:
       '@standard-schema/spec': 1.1.0
       kareem: 3.4.1
