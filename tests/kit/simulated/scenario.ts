@@ -10,6 +10,7 @@ export interface Deployment {
   readonly name: string
   readonly servers: number
   readonly isSlotted?: boolean
+  readonly seed?: number
   /** The options of every client. */
   readonly settings?: Settings
 }

@@ -1,4 +1,4 @@
-/** Visitors who share a miss or a stale value don't see each other's changes. `own-copies.test.ts` draws random cases. */
+/** Visitors who share a miss or a stale value don't see each other's changes. `own-copies.deep.test.ts` draws random cases. */
 import { memoize } from '@mtaio/decorators'
 import { createCache } from '@mtaio/distributed'
 import { expect, it, onTestFinished } from 'vitest'

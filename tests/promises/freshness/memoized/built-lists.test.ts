@@ -4,28 +4,32 @@ import { aroundTransaction, type Cache, TTLCache } from '@mtaio/core'
 import { cacheEvict, cachePut, entriesTagged, entryOf, memoize } from '@mtaio/decorators'
 import { describe, expect, it, vi } from 'vitest'
 import { openFile, tempPath } from '#kit/clients/cache-files.js'
+import { deepRepeats } from '#kit/deep-repeats.js'
 import { openGatedCache, randomBelow, turnsOfTheLoop } from '#kit/faults/gated-store.js'
-import { cases } from '#kit/random-cases.js'
+import { cases, drawnCases } from '#kit/random-cases.js'
 import { type Deployment, inScenario, ONE_SERVER, REDIS_CLUSTER, TWO_REPLICAS } from '#kit/simulated/scenario.js'
 import { openShop, outermostOf, STACKS, STACKS_FOR_ANY_CACHES, staleAfter, writerOf } from './built-lists.js'
 
 const SHARDS: Deployment = { name: 'three standalone shards', servers: 3, settings: { replicationFactor: 1 } }
 const NEAR: Deployment = { ...REDIS_CLUSTER, name: 'a Redis Cluster with near caches', settings: { nearCache: true } }
 
-describe.each([ONE_SERVER, REDIS_CLUSTER, TWO_REPLICAS, SHARDS, NEAR])('on $name, with slow messages', (deployment) => {
+const DEPLOYMENTS = [ONE_SERVER, REDIS_CLUSTER, ...deepRepeats(TWO_REPLICAS, SHARDS, NEAR)]
+
+describe.each(DEPLOYMENTS)('on $name, with slow messages', (deployment) => {
   it.each([
     { where: 'one namespace', lists: 'rows', stacks: STACKS },
     { where: 'two namespaces', lists: 'lists', stacks: STACKS_FOR_ANY_CACHES },
-  ])('no writer leaves a stale list or page in $where', ({ lists, stacks }) =>
-    inScenario(deployment, async ({ cache, other, newClient, testbed }) => {
+  ])('no writer leaves a stale list or page in $where', ({ lists, stacks }) => {
+    const writes = drawnCases(21)
+    return inScenario({ ...deployment, seed: writes[0] + 1 }, async ({ cache, other, newClient, testbed }) => {
       const db = { revision: 0 }
       const shopOf = (client: Cache) => openShop(db, client.namespace('rows'), client.namespace(lists))
       testbed.network.conditions = { loss: 0, repetition: 0, tail: 0.15, longest: 80 }
       const judge = shopOf(newClient({ nearCache: false }))
       const race = { writer: shopOf(cache), visitor: shopOf(other), judge, pause: () => testbed.sleep(3) }
-      expect(await staleAfter(stacks, cases(20), race)).toEqual({})
-    }),
-  )
+      expect(await staleAfter(stacks, writes.length, race)).toEqual({})
+    })
+  })
 })
 
 describe.each([

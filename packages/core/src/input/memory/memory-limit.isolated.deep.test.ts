@@ -1,6 +1,7 @@
 /** Compares `memoryLimit` with the memory that a full cache really uses, in a separate process. */
 import { expect, it } from 'vitest'
 import { runWithCoreFor } from '../../../test-support/core-process.js'
+import { memoryLimit } from '../../index.js'
 
 const HELPERS = `
   let seed = 1
@@ -101,4 +102,18 @@ it.each([
   ['a number formatter', "used(new Intl.NumberFormat('de', { style: 'currency', currency: 'EUR' }), id)"],
 ])('a full cache uses less than twice its limit, also outside the heap, with %s in each value', async (_, create) => {
   expect(await memoryPerLimit(create, 24, 'rss - heapTotal + heapUsed')).toBeLessThan(2)
+})
+
+it('stops measuring a Proxy that invents children forever', () => {
+  let visited = 0
+  const endless: ProxyHandler<object> = {
+    // Give up eventually, so that a failure doesn't exhaust the heap.
+    ownKeys: () => (visited < 2_000_000 ? ['next'] : []),
+    getOwnPropertyDescriptor() {
+      visited++
+      return { value: new Proxy({}, endless), enumerable: true, configurable: true }
+    },
+  }
+  memoryLimit('5mb').weigher(new Proxy({}, endless), 'key')
+  expect(visited).toBeLessThan(2_000_000)
 })

@@ -224,20 +224,6 @@ it('estimates a million objects in short lists from a sample', () => {
   expect(reads).toBeLessThan(500_000)
 })
 
-it('stops measuring a Proxy that invents children forever', () => {
-  let visited = 0
-  const endless: ProxyHandler<object> = {
-    // Give up eventually, so that a failure doesn't exhaust the heap.
-    ownKeys: () => (visited < 2_000_000 ? ['next'] : []),
-    getOwnPropertyDescriptor() {
-      visited++
-      return { value: new Proxy({}, endless), enumerable: true, configurable: true }
-    },
-  }
-  megabytesOf(new Proxy({}, endless))
-  expect(visited).toBeLessThan(2_000_000)
-})
-
 it("doesn't read an array's elements directly", () => {
   const get = vi.fn()
   megabytesOf(Object.defineProperty([], 0, { get, enumerable: true }))

@@ -7,7 +7,6 @@
  */
 import { type Cache, withLock } from '@mtaio/core'
 import { describe, expect, it } from 'vitest'
-import { deepRepeats } from '#kit/deep-repeats.js'
 import { isAtomicPlan } from '#kit/simulated/atomic-plan.js'
 import { delayCommands, loseReplies } from '#kit/simulated/commands.js'
 import { type Layout, MAJORITY, onStandalone, type Standalone } from '#kit/simulated/standalone.js'
@@ -121,10 +120,8 @@ function expectOneWinner(layout: Layout, incident: Incident, claim: Claim): Prom
 
 const LAYOUTS: [string, Layout][] = [
   ['two replicas', { servers: 2 }],
-  ...deepRepeats<[string, Layout]>(
-    ['three replicas', { servers: 3, replicationFactor: 3 }],
-    ['majority quorums', MAJORITY],
-  ),
+  ['three replicas', { servers: 3, replicationFactor: 3 }],
+  ['majority quorums', MAJORITY],
 ]
 
 describe.each(LAYOUTS)('with %s', (_, layout) => {

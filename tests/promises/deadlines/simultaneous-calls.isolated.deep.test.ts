@@ -7,7 +7,6 @@ import { type Cache, type GetOrSetOptions, type SetOptions, withLock } from '@mt
 import { SessionStore } from '@mtaio/core/express-session'
 import { cachePut, memoize } from '@mtaio/decorators'
 import { describe, expect, it } from 'vitest'
-import { deepRepeats } from '#kit/deep-repeats.js'
 import { interceptCommands } from '#kit/simulated/commands.js'
 import { type Deployment, ONE_SERVER, REDIS_CLUSTER } from '#kit/simulated/scenario.js'
 import { inVirtualTime } from '#kit/simulated/virtual-time.js'
@@ -167,7 +166,7 @@ async function averageCostOf(deployment: Deployment, prepare: Step, call: Step, 
   return { ...total, commands: total.commands / runs, bytes: total.bytes / runs }
 }
 
-describe.each([ONE_SERVER, ...deepRepeats(REDIS_CLUSTER, REPLICAS)])('simultaneous calls on $name', (deployment) => {
+describe.each([ONE_SERVER, REDIS_CLUSTER, REPLICAS])('simultaneous calls on $name', (deployment) => {
   it.each(CALLS)('%s', async (_, prepare, call, growth, { mayReject, onReplicas = growth, runs = 1 } = {}) => {
     const [commands, bytes] = deployment === REPLICAS ? onReplicas : growth
     const few = await averageCostOf(deployment, prepare, call, FEW, runs)

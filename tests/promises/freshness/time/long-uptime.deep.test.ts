@@ -3,7 +3,6 @@ import { type Cache, TTLCache, withLock } from '@mtaio/core'
 import { ManualClock } from '@mtaio/core/testing'
 import { expect, it } from 'vitest'
 import { numbered, openFile, openRaw, passSeconds, tempPath } from '#kit/clients/cache-files.js'
-import { deepRepeats } from '#kit/deep-repeats.js'
 import { withFollowers } from '#kit/simulated/followers.js'
 import { inVirtualTime } from '#kit/simulated/virtual-time.js'
 import { deferred } from '../../../../packages/core/src/testing/contract/assert.js'
@@ -60,8 +59,8 @@ const IN_SQLITE: Setup = {
 const ON_ONE_SERVER = { where: 'on one server', servers: 1 }
 const ON_REDIS = [
   ON_ONE_SERVER,
-  ...deepRepeats({ where: 'on three standalone servers', servers: 3 }),
-  ...deepRepeats({ where: 'on a Redis Cluster', servers: 1, isSlotted: true }),
+  { where: 'on three standalone servers', servers: 3 },
+  { where: 'on a Redis Cluster', servers: 1, isSlotted: true },
 ]
 
 const simulated = (servers: (typeof ON_REDIS)[number]): Setup => ({
@@ -111,7 +110,7 @@ it.each([IN_MEMORY, IN_SQLITE, ...ON_REDIS.map(simulated)])(
 )
 
 // A holder renews its lock every ten seconds, which takes too long to simulate on more than one server.
-it.each([IN_MEMORY, ...deepRepeats(IN_SQLITE, simulated(ON_ONE_SERVER))])(
+it.each([IN_MEMORY, IN_SQLITE, simulated(ON_ONE_SERVER)])(
   'a lock $where excludes other callers for two days, while entries come and go',
   ({ run }) =>
     run(async ({ connect, sleep }) => {
