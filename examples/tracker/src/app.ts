@@ -23,7 +23,7 @@ export function createApp(cache: Cache, database: Database): { app: Express; dra
   const metrics = collectMetrics(cache)
   const running = new Set<Promise<unknown>>()
 
-  function route(method: 'get' | 'post', path: string, handler: Handler): void {
+  function route(method: 'get' | 'post' | 'patch', path: string, handler: Handler): void {
     app[method](path, async (request, response) => {
       const tenant = TENANTS.get(request.headers.authorization ?? '')
       if (tenant === undefined) throw new Unauthorized('send an API key in the Authorization header')
@@ -49,6 +49,11 @@ export function createApp(cache: Cache, database: Database): { app: Express; dra
 
   route('post', '/issues', async ({ issues }, { body = {} }, response) => {
     response.status(201).json(await issues.create(titleOf(body.title), dateOf(body.dueOn, 'dueOn')))
+  })
+
+  route('patch', '/issues/:id', async ({ issues }, { params, body = {} }, response) => {
+    await issues.rename(idOf(params.id), titleOf(body.title))
+    response.sendStatus(204)
   })
 
   route('post', '/issues/close', async (tracker, { body = {} }, response) => {

@@ -5,6 +5,8 @@ export function openCache(url?: string) {
   return createCache(url, {
     namespace: 'mtaio-tracker',
     defaultTtl: '10m',
+    // Removing a result also removes the results that were built from it, such as the lists that contain an issue.
+    inheritTags: true,
     // Without a timeout, one hung query would block every caller of its key.
     loading: { timeout: '10s' },
     // Clients can request any ID, and missing issues are cached too. On Redis, set `maxmemory` instead.

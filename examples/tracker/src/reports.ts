@@ -1,6 +1,6 @@
 import type { Cache } from '@mtaio/core'
-import { withCache } from '@mtaio/decorators'
 import type { Sql } from './database.js'
+import { cachedPerTenant } from './per-tenant.js'
 
 export interface Summary {
   open: number
@@ -15,7 +15,7 @@ export class Reports {
     readonly tenant: string,
   ) {}
 
-  @withCache((self) => self.cache, { namespace: 'Reports.summary', keyThis: (self) => self.tenant })
+  @cachedPerTenant({ namespace: 'Reports.summary' })
   async summary(): Promise<Summary> {
     const [summary] = await this.sql.read<Summary>(
       `select count(*)::integer as open, min(due_on) as "nextDueOn"

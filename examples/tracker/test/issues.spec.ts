@@ -52,6 +52,21 @@ test("a later request gets the same results without a query, including their dat
   assert.equal(read.mock.callCount(), 0)
 })
 
+test('a list loads its uncached issues with one query, and reuses the cached ones', async (t) => {
+  const { trackerFor } = await setUp(t)
+  const { issues } = trackerFor('acme')
+  for (const title of ['Plan it', 'Build it', 'Ship it']) await issues.create(title, MARCH)
+  await issues.find(2)
+
+  const read = t.mock.method(database, 'read')
+  assert.equal((await issues.dueBy(MARCH)).length, 3)
+  const parameters = read.mock.calls.map((call) => call.arguments[1])
+  assert.deepEqual(parameters, [
+    ['acme', '2030-03-01'],
+    ['acme', [1, 3]],
+  ])
+})
+
 test("a tenant never gets another's results", async (t) => {
   const { trackerFor } = await setUp(t)
   await trackerFor('acme').issues.create('Secret plan', MARCH)
@@ -61,11 +76,13 @@ test("a tenant never gets another's results", async (t) => {
   assert.equal(await issues.find(1), null)
   assert.deepEqual(await issues.dueBy(MARCH), [])
   assert.deepEqual(await reports.summary(), { open: 0, nextDueOn: null })
+  await assert.rejects(issues.rename(1, 'Mine'), IssueNotFound)
   await assert.rejects(issues.close(1), IssueNotFound)
 })
 
 const WRITES: Record<string, (tracker: Tracker) => Promise<unknown>> = {
   create: ({ issues }) => issues.create('Announce it', APRIL),
+  rename: ({ issues }) => issues.rename(1, 'Ship it today'),
   close: ({ issues }) => issues.close(1),
   closeAll: (tracker) => tracker.closeAll([1]),
 }

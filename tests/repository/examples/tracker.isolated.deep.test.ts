@@ -1,6 +1,6 @@
-/** Runs `examples/tracker` as its guide says: embedded, with its own tests, and on PostgreSQL and Redis. */
+/** Runs `examples/tracker` as its guide says: embedded, with its own tests, and on SQLite, PostgreSQL, and Redis. */
 import { execFile } from 'node:child_process'
-import { globSync, readFileSync } from 'node:fs'
+import { cpSync, globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
@@ -17,11 +17,12 @@ const ISSUE = { title: 'Ship it', dueOn: '2030-03-01' }
 /** Returns a function that sends a tenant's request, and resolves to its JSON, or to its status if it has none or fails. */
 function clientOf(url: string, tenant: string) {
   return async (path: string, body?: object, signal?: AbortSignal): Promise<unknown> => {
+    const method = /^\/issues\/\d/.test(path) ? 'PATCH' : 'POST'
     const headers = { authorization: `Bearer ${tenant}-key`, 'content-type': 'application/json' }
     const response = await fetch(url + path, {
       headers,
       signal: signal ?? null,
-      ...(body && { method: 'POST', body: JSON.stringify(body) }),
+      ...(body && { method, body: JSON.stringify(body) }),
     })
     const text = await response.text()
     return response.ok && text !== '' ? JSON.parse(text) : response.status
@@ -32,6 +33,22 @@ async function hitsOf(url: string, name: string): Promise<number> {
   const lines = (await (await fetch(`${url}/metrics`)).text()).split('\n')
   const line = lines.find((each) => ['cache_requests_total', `"${name}"`, '"hit"'].every((part) => each.includes(part)))
   return Number(line?.split(' ').at(-1))
+}
+
+/** Returns a folder that's removed after the test. It's inside the example, so that copies find their packages. */
+function temporaryFolder(): string {
+  const path = mkdtempSync(join(folder, 'dist/test-'))
+  onTestFinished(() => rmSync(path, { recursive: true }))
+  return path
+}
+
+/** Node.js runs the file directly, because npm would intercept the signal. */
+async function startTracker(servers: Record<string, string>) {
+  const env = { ...process.env, PORT: '0', ...servers }
+  const server = startServer(process.execPath, ['dist/src/main.js'], { cwd: folder, env })
+  onTestFinished(server.stop)
+  const url = await server.url
+  return { ...server, url, acme: clientOf(url, 'acme'), globex: clientOf(url, 'globex') }
 }
 
 let embedded: ReturnType<typeof startServer>
@@ -57,6 +74,7 @@ it.each([
   ['/issues?dueBy=2030-02-30', undefined],
   ['/issues', { ...ISSUE, title: 'a\0' }],
   ['/issues', { ...ISSUE, dueOn: '0000-01-01' }],
+  ['/issues/1', { title: '' }],
   ['/issues/close', { ids: [null] }],
 ])('responds with 400 to %s with the body %j', async (path, body) => {
   expect(await clientOf(await embedded.url, 'acme')(path, body)).toBe(400)
@@ -66,6 +84,43 @@ it('passes its own tests', async () => {
   const { stdout } = await promisify(execFile)('npm', ['test'], { cwd: folder })
   expect(stdout).toMatch(/pass [1-9]/)
 })
+
+it('fails its test for missing invalidations without inheritTags', async () => {
+  const cwd = temporaryFolder()
+  for (const name of ['src', 'test']) cpSync(join(folder, 'dist', name), join(cwd, name), { recursive: true })
+  const cache = join(cwd, 'src/cache.js')
+  writeFileSync(cache, readFileSync(cache, 'utf8').replace('inheritTags: true,', ''))
+  const args = ['--test', '--test-reporter=tap', '--test-name-pattern=no stale result', 'test/issues.spec.js']
+  await expect(promisify(execFile)(process.execPath, args, { cwd })).rejects.toMatchObject({
+    stdout: expect.stringMatching(/^not ok \d+ - rename /m),
+  })
+})
+
+it.runIf(requirePostgres() && requireRedis()).each(['memory', 'SQLite', 'Redis'])(
+  'keeps its lists fresh during concurrent reads, and prints no warning, on %s',
+  async (backend) => {
+    const servers = { DATABASE_URL: (await startPostgres()).url(), CACHE_URL: '' }
+    if (backend === 'SQLite') servers.CACHE_URL = `sqlite:${join(temporaryFolder(), 'cache.db')}`
+    if (backend === 'Redis') servers.CACHE_URL = `redis://127.0.0.1:${(await startRedisServer()).port}`
+    const writer = await startTracker(servers)
+    const reader = backend === 'memory' ? writer : await startTracker(servers)
+    const list = () => reader.acme('/issues?dueBy=2030-12-31')
+    async function expectAfter(write: Promise<unknown>, titles: string[]) {
+      await Promise.all([write, list().then(list), list()])
+      expect(await list()).toMatchObject(titles.map((title) => ({ title })))
+    }
+
+    await expectAfter(writer.acme('/issues', ISSUE), ['Ship it'])
+    await expectAfter(writer.acme('/issues', ISSUE), ['Ship it', 'Ship it'])
+    for (let round = 0; round < 20; round++) {
+      await expectAfter(writer.acme('/issues/2', { title: `Title ${round}` }), ['Ship it', `Title ${round}`])
+    }
+    await expectAfter(writer.acme('/issues/close', { ids: [1] }), ['Title 19'])
+    expect(await reader.globex('/issues?dueBy=2030-12-31')).toEqual([])
+    expect(await hitsOf(reader.url, 'Issues.dueBy')).toBeGreaterThan(0)
+    for (const { output, url } of [writer, reader]) expect(output()).toBe(`${url}\n`)
+  },
+)
 
 it('contains every block of code that its guide prints', () => {
   const linesOf = (code: string) => code.replace(/^ +/gm, '')
@@ -83,16 +138,8 @@ it.runIf(requirePostgres() && requireRedis())(
   async () => {
     const [postgres, redis] = await Promise.all([startPostgres(), startRedisServer()])
     const servers = { DATABASE_URL: postgres.url(), CACHE_URL: `redis://127.0.0.1:${redis.port}` }
-    // Node.js runs the file directly, because npm would intercept the signal.
-    async function start() {
-      const env = { ...process.env, PORT: '0', ...servers }
-      const server = startServer(process.execPath, ['dist/src/main.js'], { cwd: folder, env })
-      onTestFinished(server.stop)
-      const url = await server.url
-      return { url, terminate: server.terminate, acme: clientOf(url, 'acme'), globex: clientOf(url, 'globex') }
-    }
-    const writer = await start()
-    const reader = await start()
+    const writer = await startTracker(servers)
+    const reader = await startTracker(servers)
     for (let count = 0; count < 3; count++) await writer.acme('/issues', ISSUE)
     const open = await writer.acme('/issues/1')
     expect([await reader.acme('/issues/1'), await reader.globex('/issues/1')]).toEqual([open, 404])
