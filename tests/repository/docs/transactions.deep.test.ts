@@ -1,8 +1,9 @@
-/** Runs the recipe in docs/transactions.md that keeps an entry's TTL and tags. */
-import type { Cache } from '@mtaio/core'
+/** Runs the recipes in docs/transactions.md that keep an entry's TTL and tags, and update one busy key. */
+import { type Cache, withLock } from '@mtaio/core'
 import { describe, expect, it, vi } from 'vitest'
 import { BACKENDS, startBackend } from '#kit/clients/every-backend.js'
 import { blockWith, evaluate } from './printed.js'
+import { spanWith } from './run-recipe.js'
 
 const DAY = 86_400
 
@@ -24,6 +25,19 @@ describe.each(BACKENDS)('a transaction that copies the TTL and tags, on %s', (ba
     expect(ttl / DAY).toBeCloseTo(days)
     await cache.deleteByTag('team:1')
     expect(await cache.has('ada')).toBe(false)
+  })
+
+  it('needs no retries inside withLock, when two clients make 60 concurrent updates', async () => {
+    const connect = await startBackend(backend)
+    const addPoints = blockWith('transactions.md', 'getEntry').replace(/retries: \d+/, 'retries: 0')
+    const recipe = `${addPoints}return (key) => ${spanWith('transactions.md', 'withLock(')}`
+    const caches = [connect(), connect()]
+    const clients = await Promise.all(
+      caches.map((accounts) => evaluate<(key: string) => Promise<void>>(recipe, { accounts, withLock })),
+    )
+    await caches[0].set('ada', 0)
+    await Promise.all(Array.from({ length: 60 }, (_, index) => clients[index % 2]('ada')))
+    expect((await caches[0].getEntry('ada'))?.value).toBe(300)
   })
 
   it('keeps the TTL and tags of an entry that replaces the one that it read', async () => {
