@@ -119,10 +119,8 @@ const PATIENTLY = { timeout: 30_000 }
 let application: string
 
 beforeAll(() => {
-  const page = readFileSync(new URL('../../../docs/nestjs.md', import.meta.url), 'utf8')
-  const snippets = [...page.matchAll(/```typescript\n(.*?)```/gs)].map(([, snippet]) => snippet)
-  expect(snippets).toHaveLength(2)
-  const recipe = snippets
+  const recipe = ['class UserService', 'class AppModule']
+    .map((text) => blockWith('nestjs.md', text))
     .join('')
     .replace(
       /@withCache.*?(?=async find)/s,
