@@ -1,9 +1,12 @@
 /** Writers still invalidate after you follow the upgrade guide or the memoization guide. */
+import { createRequire } from 'node:module'
 import { aroundTransaction, TTLCache } from '@mtaio/core'
 import { cacheEvict, cachePut, memoize } from '@mtaio/decorators'
 import { describe, expect, it, vi } from 'vitest'
 import { blockWith, evaluate } from '../printed.js'
 import { runRecipe, spanWith } from '../run-recipe.js'
+
+const { z } = createRequire(new URL('../../../../packages/core/package.json', import.meta.url))('zod')
 
 const MEMOIZATION = '../packages/decorators/README.md'
 const REFERENCE = 'memoization-reference.md'
@@ -98,16 +101,29 @@ describe("the memoization guide's writers", () => {
     return { cache, users, load, findUser, listUsers }
   }
 
-  it('save replaces a result, and rename removes it', async () => {
+  it('rename removes a result', async () => {
     const { cache, users } = setUp()
     const { Users } = await runRecipe(blockWith(MEMOIZATION, 'class Users'), { cache, users })
     const service = new Users()
     await service.find('7')
-    await service.save({ id: '7', name: 'Grace' })
-    users.delete('7')
-    expect(await service.find('7')).toEqual({ id: '7', name: 'Grace' })
     await service.rename('7', 'Edith')
     expect(await service.find('7')).toEqual({ id: '7', name: 'Edith' })
+  })
+
+  it("save replaces a result, and the reader's schema hides the columns that it doesn't list", async () => {
+    const cache = new TTLCache()
+    const find = vi.fn(async (id: string) => ({ id, name: 'Ada', country: 'UK' }))
+    const save = async (user: object) => ({ ...user, salary: 100 })
+    const { Authors } = await runRecipe(blockWith(MEMOIZATION, 'class Authors'), {
+      cache,
+      z,
+      db: { users: { find, save } },
+    })
+    const service = new Authors()
+    expect(await service.find('7')).toEqual({ id: '7', name: 'Ada' })
+    await service.save({ id: '7', name: 'Grace' })
+    expect(await service.find('7')).toEqual({ id: '7', name: 'Grace' })
+    expect(find).toHaveBeenCalledTimes(1)
   })
 
   it('remove and create evict their rows and the list, and leave other rows cached', async () => {
