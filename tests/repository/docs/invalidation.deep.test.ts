@@ -94,3 +94,19 @@ it('a short TTL keeps up with data that changes faster than it loads, whereas ex
   expect(await lastVersionSeen((cache) => cache.expireByTag('prices'))).toBe(0)
   expect(await lastVersionSeen()).toBeGreaterThanOrEqual(55)
 })
+
+it("a lookup by email follows an insert through the email's tag, and an update through the row's", async () => {
+  const cache = new TTLCache()
+  const selectByEmail = vi.fn().mockResolvedValue(null)
+  const { findByEmail } = await runRecipe(blockWith(PAGE, 'findByEmail'), { cache, selectByEmail })
+  expect(await findByEmail('ada@example.com')).toBeNull()
+  for (const [name, tag] of [
+    ['Ada', 'email:ada@example.com'],
+    ['Grace', 'user:7'],
+  ]) {
+    selectByEmail.mockResolvedValue({ id: 7, name })
+    expect(await findByEmail('ada@example.com')).not.toEqual({ id: 7, name })
+    await cache.deleteByTag(tag)
+    expect(await findByEmail('ada@example.com')).toEqual({ id: 7, name })
+  }
+})

@@ -96,6 +96,16 @@ describe('documented examples with several users or loaders', () => {
     expect(cache.getStats().hits).toBe(1)
   })
 
+  it("lets each test build the testing guide's class again on a cleared cache", async () => {
+    const { cache, Users } = await runRecipe(blockWith('testing.md', 'class Users'))
+    for (const name of ['Ada', 'Grace']) {
+      await cache.clear()
+      const users = new Users()
+      users.names.set(7, name)
+      expect(await users.find(7)).toBe(name)
+    }
+  })
+
   it("caches results separately per tenant in the memoization guide's class", async () => {
     const db = { orders: { find: vi.fn(async (tenant: string) => tenant) } }
     const { Orders } = await runRecipe(blockWith(MEMOIZATION, 'class Orders'), { cache: new TTLCache(), db })
