@@ -19,7 +19,7 @@ function clientOf(store: Cache): Cache & Link {
   const namespace = (name: string): object => {
     client.openHandles++
     return asShared(own, {
-      async transaction(body: (txn: Transaction<unknown>) => unknown): Promise<unknown> {
+      transaction(body: (txn: Transaction<unknown>) => unknown): unknown {
         client.transactions++
         if (client.isDown) throw new CacheConnectionError('down')
         return store.namespace(name).transaction(body)

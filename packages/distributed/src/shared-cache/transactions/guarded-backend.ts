@@ -1,5 +1,5 @@
 /**
- * The transaction of a `cachePut`, which must notice if any client invalidated its entry by tag, prefix, or `clear`
+ * The conditional write of a `cachePut`, which must notice if any client invalidated its entry by tag, prefix, or `clear`
  * while its function ran. An ordinary transaction only notices that if the key already had an entry with the tag.
  *
  * A store that can guard commits checks for those invalidations as it commits. For any other, the cache makes the same
@@ -11,7 +11,7 @@ import type { Lookup } from '../../store/cache-store.js'
 import { watchedKeyOf } from '../../store/watched-key.js'
 import { BEFORE_COMMIT, type StoreBackend, storeBackend, type TransactionScope } from './transactions.js'
 
-/** Implements `SharedInternals.guardedTransaction`. */
+/** The backend of a `SharedInternals.conditionalWrite` that has `expectedTags`. */
 export function guardedBackend<T>(scope: TransactionScope<T>, expectedTags: readonly string[]): StoreBackend<T> {
   const guardsCommit = scope.state.entries.store.canGuardCommits?.()
   const backend = storeBackend(scope, { ...BEFORE_COMMIT, tags: expectedTags, guardsCommit })

@@ -16,7 +16,7 @@ import { placementKey } from '../placement.js'
 import { readAllReplicas } from '../reads/all-replicas.js'
 import { readEntry } from '../reads/read-entry.js'
 import type { ReplicaSet } from '../replica-set.js'
-import { canLockMajority, runExclusively } from '../writes/commit-lock.js'
+import { canLockMajority, type LockRequest, runExclusively } from '../writes/commit-lock.js'
 import { applyOnCoordinator, type Conflicts } from '../writes/conditional-write.js'
 import { replicateToMajority } from './copies.js'
 import { isStillLive, MAX_RENEWALS_PASSED } from './false-conflicts.js'
@@ -27,6 +27,11 @@ interface Expectations {
   readonly expected: ReadonlyMap<string, Version>
   /** The keys whose entries the coordinator may lack, because another replica has confirmed them (`isStillLive`). */
   readonly confirmed: ReadonlySet<string>
+}
+
+/** `changed` has the keys that are not as expected, or is `undefined` if the transaction was applied. */
+interface Decision {
+  readonly changed: readonly string[] | undefined
 }
 
 /** The limit bounds how long a commit blocks the server's other clients. */
@@ -83,10 +88,48 @@ async function tryCommit(
     const check = { ...request.makeCheck(name, isWritten ? undefined : expected.get(name)), name }
     return confirmed.has(name) ? { ...check, flags: 0 } : check
   }
+  const run = async (
+    coordinators: readonly Replica[],
+    skippedReplicas: number,
+    decidesAlone: boolean,
+  ): Promise<Decision> => {
+    const deciding = { ...call, isExclusive: decidesAlone }
+    for (let attempt = 1; ; attempt++) {
+      const stores = request.makeRecords(expected, skippedReplicas)
+      // For a key that's both read and written, only the write checks the version. If the commit is sent twice, the
+      // write recognizes its own record, whereas a separate check would report it as a conflict.
+      const operations = [...[...reads.keys()].map((name) => checkOf(name, writes.has(name))), ...stores]
+      const conflicts = await applyOnCoordinator(replicas, { place, writes: operations, coordinators }, deciding)
+      if (conflicts === undefined) {
+        request.onApplied()
+        if (replicas.all.length > 1) await replicateToMajority(replicas, space, stores, call)
+        return { changed: undefined }
+      }
+      const changed = changedIn(replicas, operations, conflicts)
+      if (changed.length > 0 || attempt === MAX_VERSION_ATTEMPTS) return { changed }
+    }
+  }
+  if (replicas.all.length === 1 && replicas.all[0]!.isUp) return (await run(replicas.all, 0, true)).changed
+
   const checks = [...reads.keys()].map((name) => checkOf(name, false))
+  const lock = lockFor(request, place, checks, call)
+  // Without the lock, the first replica decides alone.
+  const decidesAlone = !canLockMajority(replicas, lock, call)
+  const outcome = await runExclusively(replicas, lock, call, (coordinators, skipped) =>
+    run(coordinators, skipped, decidesAlone),
+  )
+  return outcome !== undefined && 'changed' in outcome ? outcome.changed : changedIn(replicas, checks, outcome)
+}
+
+function lockFor(
+  { space, reads, writes }: CommitRequest,
+  place: string,
+  checks: readonly NamedWrite[],
+  call: OperationContext,
+): LockRequest {
   const hashTag = placementKey(place)
   const names = [...new Set([...reads.keys(), ...writes.keys()])]
-  const lock = {
+  return {
     place,
     key: space.keyOf(place),
     lock: space.commitOf(hashTag),
@@ -97,29 +140,6 @@ async function tryCommit(
     // A locked replica may never have received a record.
     checks: checks.map((check) => ({ ...check, flags: 0 })),
   }
-  // Without the lock, the first replica decides alone.
-  const deciding = { ...call, isExclusive: !canLockMajority(replicas, lock, call) }
-  const run = async (
-    coordinators: readonly Replica[],
-    skippedReplicas: number,
-  ): Promise<{ changed: readonly string[] | undefined }> => {
-    for (let attempt = 1; ; attempt++) {
-      const stores = request.makeRecords(expected, skippedReplicas)
-      // For a key that's both read and written, only the write checks the version. If the commit is sent twice, the
-      // write recognizes its own record, whereas a separate check would report it as a conflict.
-      const operations = [...[...reads.keys()].map((name) => checkOf(name, writes.has(name))), ...stores]
-      const conflicts = await applyOnCoordinator(replicas, { place, writes: operations, coordinators }, deciding)
-      if (conflicts === undefined) {
-        request.onApplied()
-        await replicateToMajority(replicas, space, stores, call)
-        return { changed: undefined }
-      }
-      const changed = changedIn(replicas, operations, conflicts)
-      if (changed.length > 0 || attempt === MAX_VERSION_ATTEMPTS) return { changed }
-    }
-  }
-  const outcome = await runExclusively(replicas, lock, call, run)
-  return outcome !== undefined && 'changed' in outcome ? outcome.changed : changedIn(replicas, checks, outcome)
 }
 
 /**
@@ -169,6 +189,7 @@ function placeOf(replicas: ReplicaSet, { space, reads, writes }: CommitRequest):
     throw new CacheTransactionError(text, { code: 'TOO_LARGE' })
   }
   const names = [...reads.keys(), ...writes.keys()]
+  if (names.every((name) => name === names[0])) return names[0]!
   // A slot depends on the whole Redis key, so `a` and `{a}b` share their standalone servers, but not their slot.
   const keys =
     replicas.all.length === 1
