@@ -51,18 +51,18 @@ function refuseImpossibleKey({ writer, self, readers }: Target, args: unknown[])
   const identity = attempt(() => writer.identityOf(self, args))
   const last = readers.at(-1)?.reader
   if (identity === undefined || last === undefined || (writer.options as { all?: boolean }).all) return
-  const problem = `${nameOf(writer)} would miss the results of ${nameOf(last)}`
+  const problem = (): string => `${nameOf(writer)} would miss the results of ${nameOf(last)}`
   const hasKey = writer.options.key !== undefined
   // A `key` of `[]` or `{}` is spelled like no arguments.
   const isEmpty = (): boolean => attempt(() => writer.spell(identity).plain) === writer.spell([]).plain
   if (hasKey && readers.every(({ reader }) => takesNothing(reader)) && !isEmpty()) {
-    throw new CacheConfigError(`${problem}, which has no parameters: ${nameTheCall(last)}, or pass \`key: () => []\``)
+    throw new CacheConfigError(`${problem()}, which has no parameters: ${nameTheCall(last)}, or pass \`key: () => []\``)
   }
   const first = hasKey && Array.isArray(identity[0]) ? identity[0][0] : identity[0]
   const missing = readers.map(({ reader }) => propertyMissingFrom(reader, first))
   if (missing.includes(undefined)) return
   throw new CacheConfigError(
-    `${problem}, which takes an object, not a ${typeof first}: ${nameTheCall(last, `{ ${missing.at(-1)} }`)}, or pass a ` +
+    `${problem()}, which takes an object, not a ${typeof first}: ${nameTheCall(last, `{ ${missing.at(-1)} }`)}, or pass a ` +
       '`key` that returns the same object as its callers pass',
   )
 }
@@ -79,17 +79,17 @@ export function checkWriter(
 ): void {
   if (readers.length === 0) return
   const { namespace, key, keyThis, all } = writer.options as Decorated['options'] & { all?: boolean }
-  const problem = `${nameOf(writer)} would miss the results in ${quoted(namespace)}`
+  const problem = (): string => `${nameOf(writer)} would miss the results in ${quoted(namespace)}`
   const coversAll = coversAllInstances(writer)
   const reachable = readers.filter(({ reader }) => coversAll || Boolean(reader.options.keyThis) === Boolean(keyThis))
   if (reachable.length === 0) {
     throw new CacheConfigError(
-      `${problem}, because only one of the two functions has \`keyThis\`: ${nameTheCall(readers.at(-1)!.reader)}, or ${SAME_KEY_THIS}`,
+      `${problem()}, because only one of the two functions has \`keyThis\`: ${nameTheCall(readers.at(-1)!.reader)}, or ${SAME_KEY_THIS}`,
     )
   }
   if (all || key !== undefined || reachable.some((known) => takesSameArguments(writer, known, args))) return
   throw new CacheConfigError(
-    `${problem}, because the memoized function takes other arguments: ${nameTheCall(reachable.at(-1)!.reader)}, or ` +
+    `${problem()}, because the memoized function takes other arguments: ${nameTheCall(reachable.at(-1)!.reader)}, or ` +
       'pass a `key` that returns them, such as ' +
       '(id) => id, (user) => user.id, or (tenant, id) => [tenant, id]. If that function has a `key`, return the same ' +
       'value. To remove every result, pass `all: true`. To remove results only by tag, omit `namespace`. In a database ' +
