@@ -45,7 +45,7 @@ const MAX_VERSION_ATTEMPTS = 5
  *
  * @returns `undefined` if the transaction was applied, and otherwise the keys that have changed
  */
-export async function commit(
+export function commit(
   replicas: ReplicaSet,
   request: CommitRequest,
   call: OperationContext,
@@ -66,12 +66,13 @@ export async function commit(
     expected.set(name, later.version)
     return hasMoved && later.showsSameValueAs(found)
   }
-  for (let passed = 0; ; passed++) {
-    const moved = await tryCommit(replicas, request, { expected, confirmed }, call)
-    if (moved === undefined || moved.length === 0 || passed === MAX_RENEWALS_PASSED) return moved
-    const unchanged = await Promise.all(moved.map(isUnchanged))
-    if (unchanged.includes(false)) return moved.filter((_, i) => !unchanged[i])
-  }
+  const attempt = (passed: number): Promise<readonly string[] | undefined> =>
+    tryCommit(replicas, request, { expected, confirmed }, call).then(async (moved) => {
+      if (moved === undefined || moved.length === 0 || passed === MAX_RENEWALS_PASSED) return moved
+      const unchanged = await Promise.all(moved.map(isUnchanged))
+      return unchanged.includes(false) ? moved.filter((_, i) => !unchanged[i]) : attempt(passed + 1)
+    })
+  return attempt(0)
 }
 
 /** @returns `undefined` if the transaction was applied, and otherwise the keys that are not as expected */
@@ -109,7 +110,8 @@ async function tryCommit(
       if (changed.length > 0 || attempt === MAX_VERSION_ATTEMPTS) return { changed }
     }
   }
-  if (replicas.all.length === 1 && replicas.all[0]!.isUp) return (await run(replicas.all, 0, true)).changed
+  if (replicas.all.length === 1 && replicas.all[0]!.isUp)
+    return run(replicas.all, 0, true).then(({ changed }) => changed)
 
   const checks = [...reads.keys()].map((name) => checkOf(name, false))
   const lock = lockFor(request, place, checks, call)
