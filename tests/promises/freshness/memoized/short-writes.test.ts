@@ -131,7 +131,7 @@ it('a custom store gets exclusive locks, and puts that notice an overlapping wri
 describe('invalidate', () => {
   const RESOLVING = { ...ONE_SERVER, settings: { resolveQueuedInvalidations: true } }
 
-  it("queues both its key and its hidden tag during an outage, and emits one 'error'", () =>
+  it("queues both its key and its hidden tag during an outage, as one degraded call", () =>
     inScenario(RESOLVING, async ({ cache, other, disconnect, recover }) => {
       let version = 'old'
       const find = memoize(other, async (_id: unknown) => version, { namespace: 'find', ttl: '1h' })
@@ -142,6 +142,23 @@ describe('invalidate', () => {
       await usersIn(cache).find.invalidate(7)
       expect(cache.getStats().degraded).toBe(1)
       await recover()
+      expect([await find('7'), await find(7)]).toEqual(['new', 'new'])
+    }))
+
+  it('repeats the removal of both its key and its hidden tag after a crash', () =>
+    inScenario(ONE_SERVER, async ({ testbed, node, cache, other }) => {
+      testbed.network.reportsLosses = true
+      let version = 'old'
+      const find = memoize(other, async (_id: unknown) => version, { namespace: 'find', ttl: '1h' })
+      expect([await find(7), await find('7')]).toEqual(['old', 'old'])
+      node.takeSnapshot()
+      version = 'new'
+      await usersIn(cache).find.invalidate(7)
+      node.goDown()
+      await testbed.sleep(100)
+      node.restartFromSnapshot()
+      node.comeBack()
+      await testbed.sleep(4000)
       expect([await find('7'), await find(7)]).toEqual(['new', 'new'])
     }))
 
