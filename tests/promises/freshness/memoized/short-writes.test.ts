@@ -131,7 +131,7 @@ it('a custom store gets exclusive locks, and puts that notice an overlapping wri
 describe('invalidate', () => {
   const RESOLVING = { ...ONE_SERVER, settings: { resolveQueuedInvalidations: true } }
 
-  it("queues both its key and its hidden tag during an outage, as one degraded call", () =>
+  it('queues both its key and its hidden tag during an outage, as one degraded call', () =>
     inScenario(RESOLVING, async ({ cache, other, disconnect, recover }) => {
       let version = 'old'
       const find = memoize(other, async (_id: unknown) => version, { namespace: 'find', ttl: '1h' })
