@@ -36,7 +36,8 @@ function failOnResend(command: IoredisCommand): void {
   // Save `reject` now, because a Cluster client replaces it with a function that retries.
   const { toWritable, reject } = command
   let previous: Socket | undefined
-  command.toWritable = (socket) => {
+  // V8 allocates a function literal that's assigned to a property in the old generation, so name it first.
+  const toWritableOnce: IoredisCommand['toWritable'] = (socket) => {
     if (previous?.destroyed) {
       reject.call(command, new Error('its connection was lost before the reply arrived'))
       // The client matches replies to commands by their order, so something has to be sent in the command's place.
@@ -46,4 +47,5 @@ function failOnResend(command: IoredisCommand): void {
     previous = socket
     return toWritable.call(command, socket)
   }
+  command.toWritable = toWritableOnce
 }
