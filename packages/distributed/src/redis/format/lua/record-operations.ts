@@ -64,7 +64,7 @@ const READ_HEAD = `local head, headFormat, headFlags, headInstant
     elseif heads[key] then head = heads[key]
     else
       head = try('GETRANGE', key, '0', action == ${Opcode.patch} and '63' or '${ROOT_LENGTH_AT - 1}')
-      if type(head) == 'table' then
+      if head and head.err then
         if not string.find(head.err, 'WRONGTYPE') then error(head.err) end
         head = false
       end
@@ -180,7 +180,7 @@ const STORE = `local isLong = #envelope > ${LONG_RECORD}
     if refusal then
       ${AFTER_REFUSAL}
     end
-    if isLong and stamps ~= '' and type(try('SETRANGE', key, '${STAMPS_AT}', stamps)) ~= 'number' then
+    if isLong and stamps ~= '' and try('SETRANGE', key, '${STAMPS_AT}', stamps) ~= #record then
       set(call, key, ${ENVELOPE_WITH_STAMPS}, ttl)
     end`
 
