@@ -3,10 +3,11 @@
  */
 import { mkdir } from 'node:fs/promises'
 import { join } from 'node:path'
+import { warmUpSteps } from '../measure/warm-up.js'
 import { Deployment } from './deployment.js'
 import type { Cell } from './results.js'
 import type { Contender, Suite } from './suites.js'
-import { type Sample, summarize } from './summarize.js'
+import { type Sample, sampleOf, summarize } from './summarize.js'
 import type { Shape } from './values.js'
 import { isMiss, type Operation } from './workload.js'
 
@@ -16,15 +17,17 @@ export interface Method {
   readonly processes: number
   /** The length of a slice. */
   readonly ms: number
-  /** Cuts short the warm-up of each contender at each concurrency. By default, a warm-up makes all of its calls. */
-  readonly warmUpMs?: number | undefined
+  /** The length of a slice of the mixed workload. It's a number of calls, so that every library gets the same ones. */
+  readonly mixedCalls: number
+  /** For each process and operation. */
+  readonly warmUpCalls: number
   readonly shape: Shape
   /** Where CPU profiles are written, if at all. */
   readonly profileFolder?: string | undefined
 }
 
-/** V8 is still compiling after 8,000 calls, and single calls take other paths than batches. Values of this size have all field types. */
-const WARM_UP = { calls: 12_000, size: 2000 }
+/** Values of this size have all field types, and warm up the code for every other size. */
+const WARM_UP_SIZE = 2000
 /** The processes get their arguments as JSON, which has no `Infinity`. */
 const UNLIMITED = Number.MAX_SAFE_INTEGER
 
@@ -55,9 +58,9 @@ async function measureAfterWarmUp(suite: Suite, method: Method): Promise<Cell[]>
       const name = `${contender.client} ${contender.operation}`
       if (warmedUp.has(name)) continue
       warmedUp.add(name)
-      await prepare(deployment, contender, WARM_UP.size)
-      for (const inFlight of suite.inFlight.toReversed()) {
-        await warmUp(deployment, contender, inFlight, { ms: method.warmUpMs ?? UNLIMITED, calls: WARM_UP.calls })
+      await prepare(deployment, contender, WARM_UP_SIZE)
+      for (const { inFlight, calls } of warmUpSteps({ calls: method.warmUpCalls, levels: suite.inFlight })) {
+        await warmUp(deployment, contender, inFlight, { ms: UNLIMITED, calls })
       }
     }
     for (const comparison of phase) cells.push(...(await measureOperation(deployment, suite, comparison, method)))
@@ -156,14 +159,9 @@ async function runSlice(
 ): Promise<Sample> {
   const worker = deployment.worker(client, round)
   const before = await deployment.usage()
-  const { calls, seconds, cpuSeconds } = await worker.call('run', operation, inFlight, limits.ms, limits.calls)
+  const slice = await worker.call('run', operation, inFlight, limits.ms, limits.calls)
   const after = await deployment.usage()
   await worker.call('verify', operation)
   if (isMiss(operation)) await deployment.deleteColdKeys()
-  return {
-    callsPerSecond: calls / seconds,
-    clientMicroseconds: (1e6 * cpuSeconds) / calls,
-    serverMicroseconds: (1e6 * (after.cpuSeconds - before.cpuSeconds)) / calls,
-    commands: (after.commands - before.commands) / calls,
-  }
+  return sampleOf(slice, before, after)
 }

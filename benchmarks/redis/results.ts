@@ -1,6 +1,7 @@
 /** Types and table formatting for the results stored in `results/redis.json`. */
 import { markdownTable } from '../report/markdown-table.js'
 import { bytes, count, digits } from '../report/numbers.js'
+import type { MixedResults } from './mixed/results.js'
 import { IN_FLIGHT, type SuiteName, TYPICAL_SIZE, WEIGHED } from './suites.js'
 import type { Operation } from './workload.js'
 
@@ -37,6 +38,8 @@ export interface RedisResults {
   readonly processes: number
   readonly rounds: number
   readonly ms: number
+  /** Absent if the run's options left the mixed workload out. */
+  readonly mixed?: MixedResults
   readonly suites: Partial<Record<SuiteName, readonly Cell[]>>
   readonly entrySizes: readonly EntrySize[]
 }
@@ -112,7 +115,7 @@ export function entrySizeTable(sizes: readonly EntrySize[]): string {
 }
 
 /** The median, followed by the range of the processes if they differ. */
-function ratioOf({ ratio, processRatios }: Measurement): string {
+export function ratioOf({ ratio, processRatios }: Measurement): string {
   const [lowest, highest] = [Math.min(...processRatios), Math.max(...processRatios)].map((each) => digits(each))
   return lowest === highest ? digits(ratio) : `${digits(ratio)} (${lowest}–${highest})`
 }

@@ -1,9 +1,20 @@
 /** Reduces the slices of one contender to a median, and keeps each process's own result. */
 import { spreadOf } from '../measure/ratios.js'
+import type { ServerUsage } from './deployment.js'
 import type { Measurement } from './results.js'
+import type { Slice } from './workload.js'
 
 /** The figures of one slice. */
 export type Sample = Omit<Measurement, 'ratio' | 'processRatios'>
+
+export function sampleOf({ calls, seconds, cpuSeconds }: Slice, before: ServerUsage, after: ServerUsage): Sample {
+  return {
+    callsPerSecond: calls / seconds,
+    clientMicroseconds: (1e6 * cpuSeconds) / calls,
+    serverMicroseconds: (1e6 * (after.cpuSeconds - before.cpuSeconds)) / calls,
+    commands: (after.commands - before.commands) / calls,
+  }
+}
 
 /**
  * Rounds in the same process share its compiled code and heap, so they aren't independent. Each process therefore counts once.

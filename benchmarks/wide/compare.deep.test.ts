@@ -6,7 +6,7 @@ import { titleOf, wideTable } from './results.js'
 import { type OperationName, ROWS, type Row } from './rows.js'
 
 /** Each caller makes one call per slice. */
-const BRIEFLY: Method = { rounds: 1, ms: 0, maxWarmUps: 1 }
+const BRIEFLY: Method = { rounds: 1, ms: 0, warmUpCalls: 1 }
 
 async function open({ backend, value }: Row): Promise<Backend> {
   const resources = new AsyncDisposableStack()
@@ -25,6 +25,17 @@ describe.runIf(requireRedis())('the wide benchmark', () => {
     expect(cell.ratio.rounds).toBe(1)
     expect(wideTable([cell])).toContain(title)
     expect(wideTable([cell])).not.toMatch(/NaN|undefined/)
+  })
+
+  it('warms up both sides with the same number of calls, however short the slices are', async () => {
+    const row = ROWS.find(({ operation }) => operation === 'set')!
+    const backend = await open(row)
+    const sets = [backend.mtaio, backend.plain].map(({ cache }) => vi.spyOn(cache, 'set'))
+
+    await compare(backend, row, 1, { ...BRIEFLY, warmUpCalls: 800 })
+
+    // 800 concurrent calls, 100 single ones, two slices of one call, and a check after each of those four turns.
+    expect(sets.map(({ mock }) => mock.calls.length)).toEqual([906, 906])
   })
 
   const failures: [OperationName, string, (backend: Backend) => unknown, string][] = [

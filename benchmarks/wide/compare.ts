@@ -1,11 +1,12 @@
 /** Measures one row. mtaio and the plain client take turns in short slices, and are checked after each one. */
 import { speedRatios, spreadOf } from '../measure/ratios.js'
 import { totalsOf } from '../measure/server-info.js'
+import { warmUpSteps } from '../measure/warm-up.js'
 import type { Backend } from './backends.js'
 import { CACHE_OPERATIONS } from './cache-operations.js'
 import { FEATURE_OPERATIONS } from './feature-operations.js'
 import { type Cell, type Cost, titleOf } from './results.js'
-import { isHeavy, type Row } from './rows.js'
+import { bytesPerCall, isHeavy, type Row } from './rows.js'
 import { createValue } from './values.js'
 import type { Input, Workload } from './workload.js'
 
@@ -13,19 +14,17 @@ export interface Method {
   readonly rounds: number
   /** The duration of a slice. */
   readonly ms: number
-  /** The most slices that a side may take to warm up. */
-  readonly maxWarmUps: number
+  /** For each side. */
+  readonly warmUpCalls: number
 }
 
 type Side = 'mtaio' | 'plain'
+/** A slice ends when it reaches either limit, but each caller makes at least one call. */
+type SliceLimits = { readonly inFlight: number; readonly ms?: number; readonly calls?: number }
 
 const SIDES: readonly Side[] = ['mtaio', 'plain']
 const OPERATIONS = { ...CACHE_OPERATIONS, ...FEATURE_OPERATIONS }
 const LIGHT_SLOTS = 256
-/** V8 is still compiling a path after 8,000 calls, and a slow path needs longer to make them than a fast one. */
-const WARM_UP_KEYS = 15_000
-/** Compiling also takes time, however quickly the calls are made. */
-const MIN_WARM_UPS = 4
 
 /** @throws Error if a call fails, or if a check finds a wrong result */
 export async function compare(backend: Backend, row: Row, inFlight: number, method: Method): Promise<Cell> {
@@ -34,25 +33,30 @@ export async function compare(backend: Backend, row: Row, inFlight: number, meth
   const prepare = OPERATIONS[row.operation]
   const workloads = { mtaio: await prepare(backend.mtaio, input), plain: await prepare(backend.plain, input) }
 
-  const takeTurn = async (side: Side, checkedSlot: number): Promise<Cost> => {
+  const takeTurn = async (side: Side, limits: SliceLimits, checkedSlot: number): Promise<Cost> => {
     try {
-      const cost = await measure(backend, () => runSlice(workloads[side], slots, inFlight, method.ms))
+      const cost = await measure(backend, () => runSlice(workloads[side], slots, limits))
       await workloads[side].check(checkedSlot)
       return cost
     } catch (cause) {
       throw new Error(`${side} failed in "${titleOf(row)}": ${(cause as Error).message}`, { cause })
     }
   }
+  const slice = { inFlight, ms: method.ms }
+  const warmUp = warmUpSteps({
+    calls: method.warmUpCalls,
+    levels: [inFlight],
+    maxInFlight: slots,
+    keysPerCall: row.batch,
+    bytesPerCall: bytesPerCall(row),
+  })
   for (const side of SIDES) {
-    let keys = 0
-    for (let turn = 0; turn < method.maxWarmUps && (turn < MIN_WARM_UPS || keys < WARM_UP_KEYS); turn++) {
-      const { wallUs } = await takeTurn(side, slots - 1)
-      keys += ((method.ms * 1000) / wallUs) * (row.batch ?? 1)
-    }
+    // The first slice doesn't count either, because V8 compiles in the background, however quick the calls were.
+    for (const limits of [...warmUp, slice]) await takeTurn(side, limits, slots - 1)
   }
   const costs: Record<Side, Cost[]> = { mtaio: [], plain: [] }
   for (let round = 0; round < method.rounds; round++) {
-    for (const side of SIDES) costs[side].push(await takeTurn(side, round % slots))
+    for (const side of SIDES) costs[side].push(await takeTurn(side, slice, round % slots))
   }
 
   const timesOf = (side: Side) => new Map(costs[side].map(({ wallUs }, round) => [round, wallUs]))
@@ -69,17 +73,19 @@ function inputOf({ value, batch = 0 }: Row, slots: number): Input {
   }
 }
 
-/** Keeps `inFlight` calls running for `ms`, and returns how many were made. */
-async function runSlice({ call }: Workload, slots: number, inFlight: number, ms: number): Promise<number> {
+/** Keeps `inFlight` calls running, and returns how many were made. */
+async function runSlice({ call }: Workload, slots: number, limits: SliceLimits): Promise<number> {
+  const { inFlight, ms = Infinity, calls: maxCalls = Infinity } = limits
   const end = performance.now() + ms
   let calls = 0
-  // `slots` is a multiple of `inFlight`, so each caller has slots of its own.
-  const keepCalling = async (slot: number): Promise<void> => {
+  // Each caller cycles through slots of its own.
+  const keepCalling = async (firstSlot: number): Promise<void> => {
+    let slot = firstSlot
     do {
-      await call(slot)
       calls++
-      slot = (slot + inFlight) % slots
-    } while (performance.now() < end)
+      await call(slot)
+      slot = slot + inFlight < slots ? slot + inFlight : firstSlot
+    } while (calls < maxCalls && performance.now() < end)
   }
   await Promise.all(Array.from({ length: inFlight }, (_, caller) => keepCalling(caller)))
   return calls

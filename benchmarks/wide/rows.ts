@@ -74,8 +74,12 @@ export const ROWS: readonly Row[] = [
 ]
 
 /** A heavy row moves so much data per call that it gets few keys, and by default runs only one call at a time. */
-export function isHeavy({ value = SMALL, batch = 1 }: Row): boolean {
-  return value.size * batch > MAX_LIGHT_BYTES
+export function isHeavy(row: Row): boolean {
+  return bytesPerCall(row) > MAX_LIGHT_BYTES
+}
+
+export function bytesPerCall({ value = SMALL, batch = 1 }: Row): number {
+  return value.size * batch
 }
 
 function on(backend: BackendName, rows: readonly Omit<Row, 'backend'>[]): Row[] {

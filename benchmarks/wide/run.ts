@@ -7,6 +7,7 @@ import {
   someOf,
 } from '../measure/command-line.js'
 import { saveResult } from '../measure/result-file.js'
+import { WARM_UP_CALLS } from '../measure/warm-up.js'
 import { twoDigits } from '../report/numbers.js'
 import { BACKENDS, type BackendName, openBackend } from './backends.js'
 import { compare, type Method } from './compare.js'
@@ -24,8 +25,9 @@ interface Options {
   readonly ms?: number
 }
 
-const FULL: Method = { rounds: 9, ms: 100, maxWarmUps: 16 }
-const QUICK: Method = { rounds: 3, ms: 50, maxWarmUps: 6 }
+const FULL: Method = { rounds: 9, ms: 100, warmUpCalls: WARM_UP_CALLS }
+const QUICK: Method = { rounds: 3, ms: 50, warmUpCalls: 2000 }
+const REHEARSAL: Method = { rounds: 1, ms: 0, warmUpCalls: 1 }
 const OPERATION_NAMES = [...new Set(ROWS.map(({ operation }) => operation))]
 
 const program = benchmarkCommand('wide', 'Times each feature. A failed call or an incorrect result ends the run.')
@@ -44,12 +46,16 @@ const method: Method = { ...defaults, rounds: options.rounds ?? defaults.rounds,
 const rows = chosenRows()
 if (rows.length === 0) program.error('error: none of these backends has these rows')
 
+// A broken row should end a full run in its first minute.
+if (hasDefaultOptions()) {
+  console.error('Rehearsing every row')
+  for (const row of rows) await measureCell(row, 1, REHEARSAL)
+}
+
 const cells: Cell[] = []
 for (const row of rows) {
   for (const inFlight of options.inFlight ?? defaultInFlight(row)) {
-    await using resources = new AsyncDisposableStack()
-    const backend = await openBackend(row.backend, row.value?.shape ?? 'rows', resources)
-    const cell = await compare(backend, row, inFlight, method)
+    const cell = await measureCell(row, inFlight, method)
     console.error(`${titleOf(row)}, ${inFlight} in flight: ${twoDigits(cell.ratio.median)}`)
     cells.push(cell)
   }
@@ -61,6 +67,12 @@ saveResult('wide', { rounds: method.rounds, ms: method.ms, cells } satisfies Wid
   usesRedis: rows.some(({ backend }) => backend === 'redis' || backend === 'near'),
   packages: ['redis', 'connect-redis', 'rate-limit-redis'],
 })
+
+async function measureCell(row: Row, inFlight: number, cellMethod: Method): Promise<Cell> {
+  await using resources = new AsyncDisposableStack()
+  const backend = await openBackend(row.backend, row.value?.shape ?? 'rows', resources)
+  return await compare(backend, row, inFlight, cellMethod)
+}
 
 function chosenRows(): Row[] {
   const chosen = ROWS.filter((row) => options.backends.includes(row.backend) && options.rows.includes(row.operation))
