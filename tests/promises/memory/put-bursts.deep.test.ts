@@ -7,7 +7,6 @@ import { requireRedis, startRedisServer } from '#kit/servers/redis-server.js'
 
 it.runIf(requireRedis())(
   '10,000 concurrent `cachePut` calls succeed in a heap of 256 MB, and store all their results',
-  { timeout: 180_000 },
   async () => {
     const server = await startRedisServer()
     const script = await bundleScript(`
