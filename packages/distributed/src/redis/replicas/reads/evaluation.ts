@@ -1,67 +1,72 @@
 /**
- * Evaluates the responses of a quorum read: decodes the newest record, and validates it against the markers
- * (`../../format/marker.ts`). It returns the result, or what `quorum-read.ts` must do to get one.
+ * Evaluates the responses of a read: decodes the newest record, and validates it against the markers
+ * (`../../format/marker.ts`). It returns the result, or what the attempt must do to get one.
  */
 import type { CacheError, CacheSerializationError } from '@mtaio/exceptions'
 import { markRefused } from '../../../store/outcome.js'
 import {
   decodeHeader,
   FORMAT,
+  hasVersion,
   invalidRecordError,
   NO_TAGS,
   type StoredRecord,
   VERSION_AT,
 } from '../../format/envelope.js'
 import { decodeRecordOrGap, FORMAT_1, isOldEnvelope } from '../../format/old-data.js'
-import { findLostMarker, hasRead, hasSameVersion } from '../../format/record-status.js'
+import { findLostMarker, hasRead, hasSameVersion, type RecordStatus } from '../../format/record-status.js'
 import { copyVersion, NO_VERSION, type Version } from '../../format/version.js'
-import type { OperationContext } from '../../per-server/operation-context.js'
-import { RedisLookup, type ReplicaResponse } from '../../per-server/redis-lookup.js'
+import type { Fetched } from '../../per-server/commands/fetch.js'
+import { RedisLookup, ReplicaResponse } from '../../per-server/redis-lookup.js'
+import type { Replica } from '../../per-server/replica.js'
 import { allServersFailedError } from '../failures.js'
 import { needsMigrationError } from '../format-check.js'
-import type { ReplicaSet } from '../replica-set.js'
-import type { ReadRequest } from './read-request.js'
-import type { ReadTargets } from './read-targets.js'
-import type { Verdict } from './verdict.js'
+import type { ReadAttempt, ReadChange } from './read-attempt.js'
 
-/** One try at a read. */
-export interface ReadAttempt {
-  readonly replicas: ReplicaSet
-  readonly request: ReadRequest
-  readonly call: OperationContext
-  readonly targets: ReadTargets
-  /** How many leading bytes of the record were fetched, or 0 for all. */
-  readonly headerBytes: number
-  /** Decides whether the newest record counts, or what it takes to find out. `now` is in ms since the epoch. */
-  judge(record: StoredRecord, markers: readonly string[], now: number, isFinal: boolean): Verdict | NextStep
+/** If a header is longer than what was fetched, the next attempt fetches this many times as much. */
+const HEADER_GROWTH = 16
+
+/** See `RedisLookup` for the additional fields, which only replicas set. A possibly stale record is `'unvouched'`. */
+export interface Verdict extends RecordStatus {
+  readonly isPossiblyStale?: boolean
+  readonly needsAllCopies?: boolean
 }
 
 export type NextStep =
-  | { readonly kind: 'ask-all' }
-  | { readonly kind: 'await-silent-replicas' }
   | { readonly kind: 'fetch-markers'; readonly record: StoredRecord; readonly markers: readonly string[] }
-  | { readonly kind: 'retry-with-longer-header' }
-  | { readonly kind: 'retry-with-tags'; readonly tags: readonly string[] }
+  | { readonly kind: 'retry'; readonly change: ReadChange }
   | { readonly kind: 'reject'; readonly error: CacheError }
 
+/** @typeParam OwnStep - What else it can take to reach a verdict, such as asking further replicas. */
+interface JudgingAttempt<OwnStep> extends ReadAttempt {
+  /** Decides whether the newest record counts. `now` is in ms since the epoch. */
+  judge(record: StoredRecord, markers: readonly string[], now: number, isFinal: boolean): Verdict | OwnStep
+}
+
+export function responseOf(server: Replica, fetched: Fetched): ReplicaResponse<Replica> {
+  const record = fetched.bytes !== null && hasVersion(fetched.bytes) ? fetched.bytes : undefined
+  return new ReplicaResponse(server, fetched, record)
+}
+
 /** Evaluates responses of which none has a record. */
-export function evaluateAbsence(read: ReadAttempt): RedisLookup | NextStep {
-  const { replicas, request, targets } = read
-  const foreign = targets.responses.find(({ fetched }) => fetched.bytes !== null)
+export function evaluateAbsence(read: ReadAttempt): RedisLookup {
+  const { replicas, request, responses } = read
+  const foreign = responses.find(({ fetched }) => fetched.bytes !== null)
   if (foreign !== undefined)
     return unreadable(read, NO_VERSION, invalidRecordError(foreign.fetched.bytes!, request.key, foreign.server.id))
-  // A fallback server only knows what it was sent during the outage.
-  if (request.mustConfirm && targets.silentOwners.length === targets.owners.length)
-    return { kind: 'await-silent-replicas' }
-  return new RedisLookup('absent', NO_VERSION, undefined, targets.responses, replicas.time.now())
+  return new RedisLookup('absent', NO_VERSION, undefined, responses, replicas.time.now())
 }
 
 /**
  * Evaluates the responses, of which `newest` has the newest record.
  *
- * @param isFinal - Whether there are no more replicas to ask.
+ * @param isFinal - Whether there are no more servers to ask.
  */
-export function evaluateRecord(read: ReadAttempt, newest: ReplicaResponse, isFinal: boolean): RedisLookup | NextStep {
+export function evaluateRecord<OwnStep extends { kind: string }>(
+  read: JudgingAttempt<OwnStep>,
+  newest: ReplicaResponse,
+  isFinal = true,
+): RedisLookup | NextStep | OwnStep {
   const { key } = read.request
   const bytes = newest.record!
   const isTruncated = read.headerBytes > 0 && bytes.length >= read.headerBytes
@@ -74,9 +79,13 @@ export function evaluateRecord(read: ReadAttempt, newest: ReplicaResponse, isFin
   } catch (error) {
     return unreadable(read, copyVersion(bytes, VERSION_AT), error as CacheSerializationError)
   }
-  if (record === undefined) return { kind: 'retry-with-longer-header' }
+  if (record === undefined) return withLongerHeader(read)
   read.replicas.time.observe(record.version)
   return validate(read, record, isFinal)
+}
+
+function withLongerHeader({ headerBytes }: ReadAttempt): NextStep {
+  return { kind: 'retry', change: { headerBytes: headerBytes * HEADER_GROWTH } }
 }
 
 /** Rejects a record in format 1, which only `mtaio migrate` can read. */
@@ -87,28 +96,36 @@ function checkOldFormat(
 ): NextStep | undefined {
   if (record![0] !== FORMAT_1) return undefined
   // Another program's value may start with the same byte, and only the whole value's checksum tells them apart.
-  if (isTruncated) return { kind: 'retry-with-longer-header' }
+  if (isTruncated) return withLongerHeader(read)
   if (!isOldEnvelope(record!, read.request.key)) return undefined
   return { kind: 'reject', error: needsMigrationError(read.replicas.deps.root, server.id, read.request.name) }
 }
 
-function unreadable({ replicas, targets }: ReadAttempt, version: Version, error: CacheSerializationError): RedisLookup {
-  const found = new RedisLookup('unreadable', version, undefined, targets.responses, replicas.time.now())
+function unreadable(
+  { replicas, responses }: ReadAttempt,
+  version: Version,
+  error: CacheSerializationError,
+): RedisLookup {
+  const found = new RedisLookup('unreadable', version, undefined, responses, replicas.time.now())
   found.error = error
   return found
 }
 
-function validate(read: ReadAttempt, record: StoredRecord, isFinal: boolean): RedisLookup | NextStep {
-  const { replicas, request, targets } = read
+function validate<OwnStep extends { kind: string }>(
+  read: JudgingAttempt<OwnStep>,
+  record: StoredRecord,
+  isFinal: boolean,
+): RedisLookup | NextStep | OwnStep {
+  const { replicas, request, responses } = read
   const markers = record.isTombstone ? NO_TAGS : replicas.stampingKeys(request.space, request.key, record)
-  for (const response of targets.responses)
+  for (const response of responses)
     if (isIncomplete(response, record, markers)) return { kind: 'fetch-markers', record, markers }
   const now = replicas.time.now()
   const verdict = read.judge(record, markers, now, isFinal)
   if ('kind' in verdict) return verdict
   const { state } = verdict
   if (state === 'unknown' && request.mustKnow) return onUnreachableMarker(read, record)
-  const found = new RedisLookup(state, record.version, record, targets.responses, now)
+  const found = new RedisLookup(state, record.version, record, responses, now)
   found.by = verdict.by
   found.staleSince = verdict.staleSince
   found.isPossiblyStale = verdict.isPossiblyStale === true
@@ -128,12 +145,13 @@ export function isIncomplete(response: ReplicaResponse, record: StoredRecord, ma
   return findLostMarker(response.record!, markers, response) !== undefined
 }
 
-function onUnreachableMarker({ replicas, request, call, targets }: ReadAttempt, { tags }: StoredRecord): NextStep {
-  const { server, fetched } = targets.responses.find(({ fetched }) => fetched.failure)!
+function onUnreachableMarker({ replicas, request, call, responses }: ReadAttempt, { tags }: StoredRecord): NextStep {
+  const { server, fetched } = responses.find(({ fetched }) => fetched.failure)!
   // The shard that failed may only track a tag that the record no longer has. Retry only with enough time for a
   // response, or the error would blame a healthy shard.
   const hasTime = call.deadline - replicas.deps.clock.now() > server.slowAfter()
-  if (hasTime && request.tags?.some((tag, index) => tag !== tags[index])) return { kind: 'retry-with-tags', tags }
+  if (hasTime && request.tags?.some((tag, index) => tag !== tags[index]))
+    return { kind: 'retry', change: { request: { ...request, tags } } }
   // Mark a new error as not applied, because the same one may also have failed a write that was sent.
   const error = allServersFailedError(replicas, new Map([[server.id, fetched.failure!]]))
   return { kind: 'reject', error: markRefused(error) }

@@ -33,6 +33,5 @@ async function readAlone(
   call: OperationContext,
 ): Promise<RedisLookup | Error> {
   if (!from.isUp) return from.failure!
-  const alone = { ...call, maxWaitWhileDown: 0, quorums: { ...call.quorums, read: 1, isStrict: false } }
-  return readRecord(replicas, { ...request, from }, alone).catch((error: Error) => error)
+  return readRecord(replicas, { ...request, from }, { ...call, maxWaitWhileDown: 0 }).catch((error: Error) => error)
 }

@@ -2,12 +2,13 @@
 import type { OperationContext } from '../../per-server/operation-context.js'
 import type { RedisLookup } from '../../per-server/redis-lookup.js'
 import type { ReplicaSet } from '../replica-set.js'
-import { NO_PROGRESS, type Progress, QuorumRead, type ReadJob } from './quorum-read.js'
+import { QuorumRead } from './quorum-read.js'
+import { NO_PROGRESS, type Progress, type ReadJob } from './read-attempt.js'
 import type { ReadRequest } from './read-request.js'
-import { ReplicatedRead } from './replicated-read.js'
+import { ServerRead } from './server-read.js'
 
 /**
- * Reads a key from its replicas.
+ * Reads a key from its server, or from its replicas if the cache has several servers.
  *
  * @param finish - Transforms the result, which saves the extra promise of a `.then()`. Must not throw.
  */
@@ -38,6 +39,11 @@ export function startRead(
  * could write to the new server.
  */
 function startAttempt(job: ReadJob, request: ReadRequest, progress: Progress): void {
-  const Attempt = job.replicas.all.length === 1 ? QuorumRead : ReplicatedRead
-  new Attempt(job, request, progress).start()
+  const { all, notes } = job.replicas
+  const { from } = request
+  if (all.length === 1) return new ServerRead(job, request, progress).start(from ?? all[0]!)
+  if (from === undefined) return new QuorumRead(job, request, progress).start()
+  // A sweep or repair may be the only reader that keeps the notes current.
+  notes.refresh()
+  new ServerRead(job, request, progress).start(from)
 }

@@ -1,4 +1,4 @@
-/** The input of a quorum read (`quorum-read.ts`). */
+/** The input of a read (`read-record.ts`). */
 import type { KeySpace } from '../../format/keys.js'
 import type { Replica } from '../../per-server/replica.js'
 

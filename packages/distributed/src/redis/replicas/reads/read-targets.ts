@@ -26,13 +26,13 @@ export class ReadTargets {
 
   constructor(
     private readonly replicas: ReplicaSet,
-    { name, key, from, mustConfirm }: ReadRequest,
+    { name, key, mustConfirm }: ReadRequest,
     private readonly quorums: Quorums,
   ) {
     const route = replicas.routing.routeOf(name)
-    this.owners = from === undefined ? route.owners : [from]
-    this.#candidates = from === undefined ? replicas.routing.readersOf(route, key, quorums) : this.owners
-    this.#route = from === undefined && route.all.length > route.owners.length ? route : undefined
+    this.owners = route.owners
+    this.#candidates = replicas.routing.readersOf(route, key, quorums)
+    this.#route = route.all.length > route.owners.length ? route : undefined
     this.needsAll = mustConfirm === true && !isStrictMajority(quorums)
   }
 
@@ -43,6 +43,7 @@ export class ReadTargets {
   preferPendingBatches(key: string): void {
     const { owners, quorums } = this
     const candidates = this.#candidates
+    if (candidates.length === 1) return
     let first = 0
     while (candidates[first]?.isGathering) first++
     if (first >= quorums.read) return
@@ -50,10 +51,6 @@ export class ReadTargets {
     const gathering = owners.filter((each) => each.isGathering && routing.isPreferred(each, owners, key, quorums))
     if (gathering.length > 0)
       this.#candidates = [...gathering, ...candidates.filter((each) => !gathering.includes(each))]
-  }
-
-  get hasChoice(): boolean {
-    return this.#candidates.length > 1
   }
 
   /** Returns the server whose turn is next, and counts it as pending. */

@@ -1,10 +1,11 @@
 /** Decides whether a key's newest record counts, given its replicas' responses and the notes about missed changes. */
 import { isTombstone, type StoredRecord } from '../../format/envelope.js'
-import { classifyRecord, type RecordStatus } from '../../format/record-status.js'
+import { classifyRecord } from '../../format/record-status.js'
 import type { ReplicaResponse } from '../../per-server/redis-lookup.js'
 import type { Replica } from '../../per-server/replica.js'
 import { beforeRestarts, isOnAllReplicas } from '../originals/confirmation.js'
 import type { ReplicaSet } from '../replica-set.js'
+import type { Verdict } from './evaluation.js'
 import { mayBeOutdated } from './staleness.js'
 
 /** What a read of several servers has found. */
@@ -19,12 +20,6 @@ export interface Evidence {
   readonly isOriginal: boolean
   /** See `ReadSummary.needsWitness`. */
   readonly needsWitness: boolean
-}
-
-/** See `RedisLookup` for the additional fields. A possibly stale record has the state `'unvouched'`. */
-export interface Verdict extends RecordStatus {
-  readonly isPossiblyStale?: boolean
-  readonly needsAllCopies?: boolean
 }
 
 /** @param now - The current time, in ms since the epoch. */

@@ -5,7 +5,7 @@ import { decodeMarker } from '../../format/marker.js'
 import { requestHeader } from '../../per-server/commands/fetch.js'
 import type { OperationContext } from '../../per-server/operation-context.js'
 import type { Replica } from '../../per-server/replica.js'
-import { HEADER_BYTES } from '../reads/quorum-read.js'
+import { HEADER_BYTES } from '../reads/read-attempt.js'
 
 /**
  * Reads a record's header directly, because ordinary reads from a server are blocked while a deletion is queued for

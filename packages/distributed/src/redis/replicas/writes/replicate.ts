@@ -4,8 +4,9 @@ import type { Version } from '../../format/version.js'
 import type { OperationContext } from '../../per-server/operation-context.js'
 import type { ReplicaSet } from '../replica-set.js'
 import { type History, NO_HISTORY } from './conflicts.js'
-import { QuorumWrite, type WriteJob } from './quorum-write.js'
-import { ReplicatedWrite } from './replicated-write.js'
+import { QuorumWrite } from './quorum-write.js'
+import { ServerWrite } from './server-write.js'
+import type { WriteAttempt, WriteJob } from './write-attempt.js'
 import type { WriteRequest, WriteResult } from './write-request.js'
 
 export function replicate(replicas: ReplicaSet, request: WriteRequest, given: OperationContext): Promise<WriteResult> {
@@ -17,7 +18,7 @@ export function replicate(replicas: ReplicaSet, request: WriteRequest, given: Op
   )
 }
 
-function createAttempt(job: WriteJob, version: Version, history: History): QuorumWrite {
-  const Attempt = job.replicas.all.length === 1 ? QuorumWrite : ReplicatedWrite
+function createAttempt(job: WriteJob, version: Version, history: History): WriteAttempt {
+  const Attempt = job.replicas.all.length === 1 ? ServerWrite : QuorumWrite
   return new Attempt(job, version, history)
 }
