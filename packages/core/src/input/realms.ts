@@ -2,6 +2,7 @@
  * Recognizes built-in objects when `instanceof` and prototype checks fail. Jest runs tests in a different realm from
  * Node.js's modules, jsdom replaces some global classes, and fake timers replace `Date` with a subclass.
  */
+import { nativeNameIn } from '../reflection/native-code.js'
 
 /** Returns the name in `[object Name]`, which is the same in every realm. Subclasses report their base class's name. */
 export function typeTagOf(value: unknown): string {
@@ -24,5 +25,5 @@ export function isDatePrototype(prototype: object): boolean {
   if (typeof type !== 'function' || type.prototype !== prototype) return false
   // Ignore an inherited `toString`, which would make a user's subclass of a fake `Date` look like `Date` itself.
   const source = Object.hasOwn(type, 'toString') ? String(type) : Function.prototype.toString.call(type)
-  return /^function Date\(\) \{\s*\[native code\]/.test(source)
+  return nativeNameIn(source) === 'Date'
 }
