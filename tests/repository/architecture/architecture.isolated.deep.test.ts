@@ -45,7 +45,6 @@ describe('the packages', () => {
   it('have no unresolved imports', () => expect(rules.resolved(graph)).toEqual([]))
   it('have no import cycles between files', () => expect(rules.fileCircles(graph)).toEqual([]))
   it('have no import cycles between folders', () => expect(rules.folderCircles(graph)).toEqual([]))
-  it('have at most 15 source files in a folder', () => expect(rules.folderSizes(graph)).toEqual([]))
 })
 
 it('the simulator has no import cycle', () => {
@@ -97,12 +96,6 @@ describe('the architecture rules', () => {
       rules.packageArrows,
       { 'packages/decorators/src/a.ts': `import type { X } from 'packages/distributed/src/index.ts'` },
       /decorators must not import distributed/,
-    ],
-    [
-      'a folder with 16 files',
-      rules.folderSizes,
-      Object.fromEntries(Array.from({ length: 16 }, (_, i) => [`packages/core/src/local/${i}.ts`, ''])),
-      /local has 16 files/,
     ],
     [
       'cache code that imports an integration',

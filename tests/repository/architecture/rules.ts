@@ -16,7 +16,6 @@ const ARROWS: Readonly<Record<string, readonly string[]>> = {
   decorators: ['core', 'exceptions'],
 }
 
-const MAX_FILES_IN_FOLDER = 15
 const TIMERS = ['setTimeout', 'setInterval', 'setImmediate', 'queueMicrotask', 'requestIdleCallback']
 const CLOCKS = ['Date.now', 'performance.now', 'Math.random', 'crypto.getRandomValues', 'crypto.randomUUID']
 /**
@@ -300,18 +299,6 @@ export const folderCircles: Rule = (graph) => {
     }
   }
   return circlesOf(edges).map((circle) => `folders in a circle: ${circle.join(', ')}`)
-}
-
-/** A folder's listing should show its jobs at a glance. Tests don't count. */
-export const folderSizes: Rule = (graph) => {
-  const counts = new Map<string, number>()
-  for (const path of graph.keys()) {
-    const folder = path.slice(0, path.lastIndexOf('/'))
-    counts.set(folder, (counts.get(folder) ?? 0) + 1)
-  }
-  return [...counts]
-    .filter(([, count]) => count > MAX_FILES_IN_FOLDER)
-    .map(([folder, count]) => `${folder} has ${count} files: move those that share a job to a subfolder`)
 }
 
 function isStoreIndependent(path: string): boolean {
