@@ -1,15 +1,9 @@
-/** Reads that ask all of a key's replicas, to compare or repair them. */
-import type { CacheError } from '@mtaio/exceptions'
+/** Reads that ask all of a key's replicas, to compare or repair them. With one server, they're plain reads. */
 import type { KeySpace } from '../../format/keys.js'
 import type { OperationContext } from '../../per-server/operation-context.js'
-import type { RedisLookup, ReplicaResponse } from '../../per-server/redis-lookup.js'
-import type { Replica } from '../../per-server/replica.js'
+import type { RedisLookup } from '../../per-server/redis-lookup.js'
 import type { ReplicaSet } from '../replica-set.js'
 import { readRecord } from './read-record.js'
-import { repairReplicas } from './read-repair.js'
-
-/** Without a limit, a constantly renewed key would hold up a resync. */
-const MAX_COPY_ATTEMPTS = 3
 
 /** Reads a key from all its replicas, which triggers read repair on any that are behind. */
 export function readAllReplicas(
@@ -22,34 +16,8 @@ export function readAllReplicas(
   return readRecord(replicas, { space, name, key: space.keyOf(name), skipsRepair }, askingAll(call))
 }
 
-/**
- * Like `readAllReplicas`, but waits until the value has been copied. Resolves with an error if a replica may still lack
- * it.
- *
- * @param known - The result of a read that just queried all replicas, to avoid reading again.
- */
-export async function repairAllReplicas(
-  replicas: ReplicaSet,
-  space: KeySpace,
-  name: string,
-  call: OperationContext,
-  known?: RedisLookup,
-  attempt = 1,
-): Promise<CacheError | undefined> {
-  const request = { space, name, key: space.keyOf(name), skipsRepair: true }
-  const found = known ?? (await readRecord(replicas, request, askingAll(call)))
-  const { owners } = replicas.routing.routeOf(name)
-  const responses = found.responses as readonly ReplicaResponse<Replica>[]
-  // Keep a possibly stale value, because it may be the only copy of an unchanged entry. If it did change, the client
-  // that delivers the missed writes removes it, or else anti-entropy repair does.
-  const copies = found.isPossiblyStale ? [] : repairReplicas(replicas, request, found, responses, owners)
-  const results = await Promise.all(copies)
-  // A renewal keeps a record's stamps, so a restarted replica whose record was just renewed still needs the copy.
-  if (results.includes('renewed') && attempt < MAX_COPY_ATTEMPTS)
-    return repairAllReplicas(replicas, space, name, replicas.backgroundCall(), undefined, attempt + 1)
-  const error = results.find((result) => result instanceof Error)
-  const silent = owners.find((owner) => found.responseFrom(owner) === undefined)
-  return error ?? silent?.catchingUp('did not respond while replicas were being compared')
+export function startReadRepair(replicas: ReplicaSet, space: KeySpace, name: string): void {
+  readAllReplicas(replicas, space, name, replicas.backgroundCall()).catch(() => undefined)
 }
 
 /** Returns a context whose reads ask all of a key's replicas, but don't fail if some are down. */
