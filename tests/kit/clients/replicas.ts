@@ -6,5 +6,5 @@ import { stateOf } from '../../../packages/distributed/src/shared-cache/interop/
 /** Returns what a `DistributedCache` knows about its servers, for a test that must look below its store. */
 export function replicasOf(cache: unknown): ReplicaSet {
   const { servers } = stateOf(cache, 'replicasOf').entries.client.dependencies.store as RedisStore
-  return (servers as ReplicatedServers).replicas
+  return servers as ReplicatedServers
 }

@@ -16,10 +16,7 @@ function openReportingCache(testbed: Testbed, nearCache: boolean) {
   const { set, process } = testbed.client('reporting')
   const options = checkSharedOptions({ nearCache, clock: process.clock })
   const servers = new ReplicatedServers(set.deps, chooseSlotStrategy)
-  const store: ReportingStore = new ReportingStore(
-    servers,
-    new HitReporter(servers.replicas, () => [root.reporter.counts]),
-  )
+  const store: ReportingStore = new ReportingStore(servers, new HitReporter(servers, () => [root.reporter.counts]))
   const root = createRootDependencies({ kind: 'DistributedCache', store, options })
   return new SharedCacheImpl(root)
 }
