@@ -1,5 +1,5 @@
-import type { ReplicaSet } from '../../../packages/distributed/src/redis/replicas/replica-set.js'
-import type { ReplicatedServers } from '../../../packages/distributed/src/redis/replicas/replicated-servers.js'
+import type { ReplicatedServers } from '../../../packages/distributed/src/redis/cache/replicated-servers.js'
+import type { ReplicaSet } from '../../../packages/distributed/src/redis/operations/replica-set.js'
 import type { RedisStore } from '../../../packages/distributed/src/redis/store/redis-store.js'
 import { stateOf } from '../../../packages/distributed/src/shared-cache/interop/internals.js'
 

@@ -2,9 +2,9 @@
 import { expect } from 'vitest'
 import { decodeRecord, isGap } from '../../../packages/distributed/src/redis/format/envelope.js'
 import { type MissedWriteNote, noteKeysOf, notesIn } from '../../../packages/distributed/src/redis/format/note.js'
+import { Placement } from '../../../packages/distributed/src/redis/operations/placement.js'
 import { contentOf } from '../../../packages/distributed/src/redis/per-server/documents/documents.js'
-import { Placement } from '../../../packages/distributed/src/redis/replicas/placement.js'
-import { repair } from '../../../packages/distributed/src/redis/replicas/repair/repair.js'
+import { repair } from '../../../packages/distributed/src/redis/replication/repair/repair.js'
 import { ALL_BYSTANDERS, countBystanders, storeBystanders } from './bystanders.js'
 import { type RecordedEvents, recordEvents } from './events.js'
 import {

@@ -6,7 +6,7 @@ import { closeAfterTest, requireRedis } from '#kit/servers/redis-server.js'
 import { command } from '#kit/servers/redis-topologies.js'
 import { type RestartableServer, startRestartable } from '#kit/servers/restartable-server.js'
 import { DistributedCache } from '../../../packages/distributed/src/index.js'
-import { Placement } from '../../../packages/distributed/src/redis/replicas/placement.js'
+import { Placement } from '../../../packages/distributed/src/redis/operations/placement.js'
 
 type Cache = DistributedCache<number>
 

@@ -34,6 +34,7 @@ describe('the packages', () => {
   it('have no forbidden imports between modules', () => expect(rules.nevers(graph)).toEqual([]))
   it('respect the layer order in @mtaio/distributed and @mtaio/decorators', () =>
     expect(rules.layers(graph)).toEqual([]))
+  it('still have each listed import of replication in operations', () => expect(rules.crossings(graph)).toEqual([]))
   it('keep sockets out of the shared cache layer', () => expect(rules.seam(graph)).toEqual([]))
   it('inspect the Redis topology in only one place', () => expect(rules.topology(graph)).toEqual([]))
   it('keep replicas out of the Redis store', () => expect(rules.serversSeam(graph)).toEqual([]))
@@ -110,7 +111,7 @@ describe('the architecture rules', () => {
       { 'packages/core/src/local/store.ts': `import 'packages/core/src/async/clock.ts'` },
       /gets the time as an argument/,
     ],
-    ...['redis/replicas/placement', 'redis/format/a', 'store/a'].flatMap((file): typeof cases => [
+    ...['redis/operations/placement', 'redis/format/a', 'store/a'].flatMap((file): typeof cases => [
       [
         `${file} importing the transport`,
         rules.nevers,
@@ -154,8 +155,9 @@ describe('the architecture rules', () => {
       ['shared-cache', 'redis/format'],
       ['codec', 'shared-cache'],
       ['store', 'codec'],
-      ['redis/per-server', 'redis/replicas'],
-      ['redis/replicas', 'redis/migrate'],
+      ['redis/per-server', 'redis/operations'],
+      ['redis/operations', 'redis/replication'],
+      ['redis/replication', 'redis/migrate'],
       ['redis/store', 'embedded'],
     ].map(([lower, upper]): (typeof cases)[number] => [
       `${lower} importing ${upper}`,
@@ -163,6 +165,12 @@ describe('the architecture rules', () => {
       { [`packages/distributed/src/${lower}/a.ts`]: `import 'packages/distributed/src/${upper}/b.ts'` },
       new RegExp(`${lower} must not import ${upper}`),
     ]),
+    [
+      'a listed import of replication that no longer exists',
+      rules.crossings,
+      { 'packages/distributed/src/redis/operations/readiness.ts': '' },
+      /no longer imports/,
+    ],
     [
       "the decorators' wrapper importing their reads",
       rules.layers,
@@ -225,7 +233,7 @@ describe('the architecture rules', () => {
       { 'packages/distributed/src/shared-cache/a.ts': 'store.set.layout.isSlotted' },
       /only the slot strategy asks layout\.isSlotted/,
     ],
-    ...['replicas/replica-set', 'replicas/reads/quorum-read', 'per-server/replica'].map(
+    ...['operations/replica-set', 'replication/reads/quorum-read', 'per-server/replica'].map(
       (file): (typeof cases)[number] => [
         `a store that imports ${file}`,
         rules.serversSeam,

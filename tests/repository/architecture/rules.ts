@@ -40,7 +40,8 @@ const DISTRIBUTED_LAYERS = [
   'redis/store',
   'redis/migrate',
   'redis/slot-strategies',
-  'redis/replicas',
+  'redis/replication',
+  'redis/operations',
   'redis/servers',
   'redis/per-server',
   'redis/transport',
@@ -51,6 +52,41 @@ const DISTRIBUTED_LAYERS = [
   'builtins',
   'event-loop',
 ]
+/**
+ * `redis/replication` builds on `redis/operations`. These are the only imports in the other direction, listed by the
+ * file in `operations`. Avoiding them would take hooks, which are harder to follow.
+ */
+const CALLS_INTO_REPLICATION: Readonly<Record<string, readonly string[]>> = {
+  // The set holds the state of replication, because a second server can be added at any time.
+  'replica-set': [
+    'fallback-servers',
+    'missed-write-notes/note-poller',
+    'missed-write-notes/note-publisher',
+    'missed-write-notes/resync',
+    'originals/discard-reporter',
+    'originals/flags',
+    'server-list/list-follower',
+    'transfer-queue',
+  ],
+  readiness: ['server-list/list-follower'],
+  // These two choose the quorum classes if there are several servers.
+  'reads/read-record': ['reads/quorum-read'],
+  'writes/replicate': ['writes/quorum-write'],
+  // Each of these has steps that do nothing on one server.
+  'conditional/commit': ['writes/commit-lock', 'writes/copies'],
+  'conditional/compare-and-set': ['writes/commit-lock', 'writes/copies', 'writes/one-winner'],
+  'conditional/fill': ['reads/staleness'],
+  'reads/read-entry': ['reads/absence'],
+  'removals/retry-queue-overflow': ['missed-write-notes/resync'],
+  'scans/sweep': ['originals/confirmation', 'originals/flags'],
+  'writes/conditional-write': ['writes/coordinator'],
+  'writes/counters': ['reads/read-repair', 'writes/coordinator', 'writes/one-winner'],
+}
+const CROSSINGS = Object.entries(CALLS_INTO_REPLICATION).flatMap(([from, targets]) =>
+  targets.map(
+    (to) => [`${DISTRIBUTED}redis/operations/${from}.ts`, `${DISTRIBUTED}redis/replication/${to}.ts`] as const,
+  ),
+)
 const DECORATORS_LAYERS = [
   'reads',
   'writes',
@@ -72,12 +108,12 @@ const LAYERED: Readonly<Record<string, { readonly layers: readonly string[]; rea
   decorators: { layers: DECORATORS_LAYERS, entries: ['index'] },
 }
 /** The parts of `distributed` that must be pure functions. */
-const PURE = ['store/', 'redis/format/', 'redis/replicas/placement.ts']
+const PURE = ['store/', 'redis/format/', 'redis/operations/placement.ts']
 /** The layers that work over any store. */
 const STORE_INDEPENDENT = ['shared-cache', 'codec', 'store']
 const SOCKETS = /^(node:)?(net|tls|dgram|dns|http|https|http2)(\/|$)|^(ioredis|iovalkey|redis)$/
 /** The layers that the Redis store must not import, although they're below it. */
-const BELOW_SERVERS = ['redis/replicas', 'redis/slot-strategies', 'redis/transport']
+const BELOW_SERVERS = ['redis/replication', 'redis/operations', 'redis/slot-strategies', 'redis/transport']
 /** The transport, and the tools that show servers to operators. */
 const KNOW_TOPOLOGIES = ['redis/transport', 'cli']
 /**
@@ -175,6 +211,7 @@ export const layers: Rule = (graph) =>
   Object.entries(LAYERED).flatMap(([name, { layers, entries }]) => [
     ...each(graph, (file, imported) => {
       if (packageOf(file.path) !== name || packageOf(imported) !== name) return undefined
+      if (isCrossing(file.path, imported)) return undefined
       const [from, to] = [roomOf(file.path), roomOf(imported)]
       return layers.indexOf(to) < layers.indexOf(from) ? `${from} must not import ${to}, which is above it` : undefined
     }),
@@ -182,6 +219,12 @@ export const layers: Rule = (graph) =>
       .filter((room) => !layers.includes(room) && !entries.includes(room))
       .map((room) => `${room} has no place among the layers: add it`),
   ])
+
+/** `CALLS_INTO_REPLICATION` lists only imports that exist, so that it shrinks with the code. */
+export const crossings: Rule = (graph) =>
+  CROSSINGS.filter(([from, to]) => graph.get(from)?.imports.includes(to) === false).map(
+    ([from, to]) => `${from} no longer imports ${to}: remove it from CALLS_INTO_REPLICATION`,
+  )
 
 /** The shared cache uses a store only through its interface, and doesn't open sockets. */
 export const seam: Rule = (graph) =>
@@ -292,13 +335,17 @@ export const fileCircles: Rule = (graph) =>
 export const folderCircles: Rule = (graph) => {
   const edges = new Map<string, Set<string>>()
   for (const file of graph.values()) {
-    for (const imported of file.imports.filter((path) => graph.has(path))) {
+    for (const imported of file.imports.filter((path) => graph.has(path) && !isCrossing(file.path, path))) {
       for (const [from, to] of branches(file.path, imported)) {
         edges.set(from, (edges.get(from) ?? new Set()).add(to))
       }
     }
   }
   return circlesOf(edges).map((circle) => `folders in a circle: ${circle.join(', ')}`)
+}
+
+function isCrossing(path: string, imported: string): boolean {
+  return CROSSINGS.some(([from, to]) => from === path && to === imported)
 }
 
 function isStoreIndependent(path: string): boolean {

@@ -7,7 +7,7 @@ import { recordEvents } from '#kit/simulated/events.js'
 import { PubSubServer } from '#kit/simulated/pub-sub.js'
 import { inScenario, ONE_SERVER, type Scenario, TWO_REPLICAS } from '#kit/simulated/scenario.js'
 import { inVirtualTime } from '#kit/simulated/virtual-time.js'
-import { repair } from '../../../../packages/distributed/src/redis/replicas/repair/repair.js'
+import { repair } from '../../../../packages/distributed/src/redis/replication/repair/repair.js'
 
 const NEAR = { nearCache: { ttl: '1h' } }
 const LISTENERS = 'mtaio#//listeners'

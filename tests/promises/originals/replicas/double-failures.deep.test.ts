@@ -7,7 +7,7 @@ import { requireRedis } from '#kit/servers/redis-server.js'
 import { command } from '#kit/servers/redis-topologies.js'
 import { startDurable, startRestartable } from '#kit/servers/restartable-server.js'
 import { ABANDONED_AFTER, RENEW_EVERY } from '../../../../packages/distributed/src/redis/format/note.js'
-import { Placement } from '../../../../packages/distributed/src/redis/replicas/placement.js'
+import { Placement } from '../../../../packages/distributed/src/redis/operations/placement.js'
 import { census, INTACT, KEPT, logIn, logOut, outcomesOf } from './logins.js'
 
 type Cache = ReturnType<typeof openCacheWithFixedIds>

@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest'
 import { ALL_BYSTANDERS, countBystanders } from '#kit/simulated/bystanders.js'
 import { onStandalone, type Standalone } from '#kit/simulated/standalone.js'
 import { inVirtualTime } from '#kit/simulated/virtual-time.js'
-import { Placement } from '../../../../packages/distributed/src/redis/replicas/placement.js'
+import { Placement } from '../../../../packages/distributed/src/redis/operations/placement.js'
 
 const SESSION = { cookie: { originalMaxAge: null }, user: 'ada' }
 const IDS = ['first', 'second', 'absent visitor']

@@ -22,7 +22,7 @@ import {
 import type { SimulatedClient, SimulatedNode } from '#kit/simulated/virtual-time.js'
 import { createResolvedNote, isRestartNote } from '../../../../packages/distributed/src/redis/format/note.js'
 import { storeNote } from '../../../../packages/distributed/src/redis/per-server/documents/store-note.js'
-import { repair } from '../../../../packages/distributed/src/redis/replicas/repair/repair.js'
+import { repair } from '../../../../packages/distributed/src/redis/replication/repair/repair.js'
 
 type Change = (cache: SimulatedCache) => Promise<unknown>
 

@@ -5,7 +5,7 @@ import { type CommandPattern, delayCommands, interceptCommands, recordCommands }
 import { carries } from '#kit/simulated/sends.js'
 import { inVirtualTime, type SimulatedClient, type Testbed } from '#kit/simulated/virtual-time.js'
 import { FIND_LONGER } from '../../../../packages/distributed/src/redis/format/size-script.js'
-import { repair } from '../../../../packages/distributed/src/redis/replicas/repair/repair.js'
+import { repair } from '../../../../packages/distributed/src/redis/replication/repair/repair.js'
 
 const SESSION = 'logged in'
 

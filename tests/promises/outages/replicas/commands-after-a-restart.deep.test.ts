@@ -9,7 +9,7 @@ import { FaultProxy } from '#kit/faults/fault-proxy.js'
 import { requireRedis } from '#kit/servers/redis-server.js'
 import { command } from '#kit/servers/redis-topologies.js'
 import { startRestartable } from '#kit/servers/restartable-server.js'
-import { Placement } from '../../../../packages/distributed/src/redis/replicas/placement.js'
+import { Placement } from '../../../../packages/distributed/src/redis/operations/placement.js'
 
 type Address = { readonly port: number }
 

@@ -10,7 +10,7 @@ import {
   recordOn,
   type SimulatedCache,
 } from '#kit/simulated/standalone.js'
-import { Placement } from '../../../../packages/distributed/src/redis/replicas/placement.js'
+import { Placement } from '../../../../packages/distributed/src/redis/operations/placement.js'
 
 it.each(['set', 'add'] as const)(
   "a value that %s stores on a fallback server expires soon, and moves to the key's server when that's back",

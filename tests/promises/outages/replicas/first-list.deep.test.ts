@@ -5,7 +5,7 @@ import { delayCommands } from '#kit/simulated/commands.js'
 import { recordEvents } from '#kit/simulated/events.js'
 import { entriesOn, manyEntries } from '#kit/simulated/standalone.js'
 import { inVirtualTime, type SimulatedNode, type Testbed } from '#kit/simulated/virtual-time.js'
-import { repair } from '../../../../packages/distributed/src/redis/replicas/repair/repair.js'
+import { repair } from '../../../../packages/distributed/src/redis/replication/repair/repair.js'
 
 const LIST_KEY = 'mtaio#//{notes}servers'
 const SHARDED = { replicationFactor: 1, defaultTtl: '1d' } as const

@@ -22,8 +22,8 @@ import { connectionOf } from '../../../../packages/distributed/src/cli/connectio
 import { checkRedis } from '../../../../packages/distributed/src/cli/doctor/redis.js'
 import { DistributedCache, type DistributedCacheOptions } from '../../../../packages/distributed/src/index.js'
 import { noteKeysOf, restartNoteFor } from '../../../../packages/distributed/src/redis/format/note.js'
+import { Placement } from '../../../../packages/distributed/src/redis/operations/placement.js'
 import { storeNote } from '../../../../packages/distributed/src/redis/per-server/documents/store-note.js'
-import { Placement } from '../../../../packages/distributed/src/redis/replicas/placement.js'
 
 type Cache = DistributedCache<unknown>
 type Options = Omit<DistributedCacheOptions, 'nodes'>

@@ -11,7 +11,7 @@ import {
   onStandalone,
   recordOn,
 } from '#kit/simulated/standalone.js'
-import { repair } from '../../../../packages/distributed/src/redis/replicas/repair/repair.js'
+import { repair } from '../../../../packages/distributed/src/redis/replication/repair/repair.js'
 
 /** The bystanders and `key`. */
 const ENTRIES = 21

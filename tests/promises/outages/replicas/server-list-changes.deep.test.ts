@@ -13,7 +13,7 @@ import { recordEvents } from '#kit/simulated/events.js'
 import { entriesOn, manyEntries, notesOn, onStandalone, recordOn } from '#kit/simulated/standalone.js'
 import { inVirtualTime, type SimulatedNode, type Testbed } from '#kit/simulated/virtual-time.js'
 import { isSameList } from '../../../../packages/distributed/src/redis/format/server-list.js'
-import { repair } from '../../../../packages/distributed/src/redis/replicas/repair/repair.js'
+import { repair } from '../../../../packages/distributed/src/redis/replication/repair/repair.js'
 
 /** The numbers of the servers, and the `replicationFactor` unless it's the default. */
 type List = readonly [servers: string, replicationFactor?: number]

@@ -4,7 +4,7 @@ import type { SimulatedNode } from '#kit/simulated/virtual-time.js'
 export const MINUTE = 60_000
 export const HOUR = 60 * MINUTE
 
-/** `replicas/format-check.ts` describes these keys. */
+/** `operations/format-check.ts` describes these keys. */
 export const STATE = 'mtaio#//format'
 export const GUARD = 'mtaio//latest'
 export const PRESENCE = 'mtaio//nodes'

@@ -1,6 +1,6 @@
 /**
  * A log of a cache's *scans*: the removals that take effect key by key (`deleteByPrefix`) or slot by slot (`clear` in a
- * Redis Cluster). `../replicas/removals/running-scans.ts` explains its purpose.
+ * Redis Cluster). `../operations/removals/running-scans.ts` explains its purpose.
  *
  * A scan appends an item when it starts, renews its lease, and ends. `Opcode.logPrefix` does the appending, and keeps the
  * last 342 items. Each is 48 bytes, big-endian:

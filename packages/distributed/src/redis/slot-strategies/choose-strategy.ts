@@ -3,8 +3,8 @@
  * check.
  */
 
+import type { ReplicaSet } from '../operations/replica-set.js'
 import type { SlotStrategyChoice } from '../per-server/slot-strategy.js'
-import type { ReplicaSet } from '../replicas/replica-set.js'
 import { convertMovedData } from './moves/convert.js'
 import { SlottedStrategy } from './slotted-strategy.js'
 import { UnslottedStrategy } from './unslotted-strategy.js'

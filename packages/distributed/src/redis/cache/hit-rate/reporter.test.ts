@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { ReplicaSet } from '../../replicas/replica-set.js'
+import type { ReplicaSet } from '../../operations/replica-set.js'
 import { HitReporter, MIN_READS, REPORT_INTERVAL, SLOW_INTERVAL } from './reporter.js'
 import { decodeReports, encodeReports, MAX_REPORTS, REPORT_LIFE } from './reports.js'
 

@@ -3,7 +3,7 @@
  * idle client sends nothing.
  */
 import { LONG_AGO } from '@mtaio/core/engine'
-import type { ReplicaSet } from '../../replicas/replica-set.js'
+import type { ReplicaSet } from '../../operations/replica-set.js'
 import { isTransient } from '../../transport/errors.js'
 import { textOf } from '../../transport/protocol/reply.js'
 import { request } from '../../transport/transport.js'

@@ -5,7 +5,7 @@
  */
 import { originalsNoteKeyOf } from '../../format/keys.js'
 import { FORMAT_TTL } from '../../format/old-data.js'
-import { MemoryWatch } from '../../replicas/repair/memory-watch.js'
+import { MemoryWatch } from '../../operations/scans/memory-watch.js'
 import type { Move } from './move.js'
 
 export class EvictionGuard {

@@ -15,12 +15,12 @@ import {
   spaceAt,
 } from '../../format/keys.js'
 import { decodeMarker, decodeMarkers, type Marker } from '../../format/marker.js'
+import type { ReplicaSet } from '../../operations/replica-set.js'
+import { MAX_SCAN_COUNT, readAll, scanServer, sendWithRetry } from '../../operations/scans/scan.js'
 import type { KeyLayout } from '../../per-server/key-layout.js'
 import type { OperationContext } from '../../per-server/operation-context.js'
 import type { Replica } from '../../per-server/replica.js'
 import type { MoveOptions } from '../../per-server/slot-strategy.js'
-import { MAX_SCAN_COUNT, readAll, scanServer, sendWithRetry } from '../../replicas/repair/scan.js'
-import type { ReplicaSet } from '../../replicas/replica-set.js'
 import type { Command, Reply } from '../../transport/protocol/reply.js'
 
 /** How long other clients wait for a holder that has exited, in ms. */

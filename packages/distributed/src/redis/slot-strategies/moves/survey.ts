@@ -8,8 +8,8 @@ import type { Layout } from '../../format/keys.js'
 import { changedAt, type Marker } from '../../format/marker.js'
 import { decodeScans } from '../../format/scan-log.js'
 import { type Instant, instantOf, timeOf, versionAt } from '../../format/version.js'
+import { belongsToAnotherCache, readHeaderDirectly } from '../../operations/scans/scanned-keys.js'
 import { MAX_LEAD } from '../../per-server/clock/cluster-clock.js'
-import { belongsToAnotherCache, readHeaderDirectly } from '../../replicas/repair/scanned-keys.js'
 import type { Move } from './move.js'
 
 /**
