@@ -2,7 +2,7 @@
 
 import { type ContractCase, cacheContract } from '@mtaio/core/testing'
 import { it } from 'vitest'
-import { replicasOf } from '#kit/clients/replicas.js'
+import { serverSetOf } from '#kit/clients/server-set.js'
 import { DistributedCache, type DistributedCacheOptions } from '../src/index.js'
 
 /** This case takes over a second on a server, so only the deep tests run it there. */
@@ -71,7 +71,7 @@ export function contractCases(
 async function startInSync(options: DistributedCacheOptions, attemptsLeft = 5): Promise<DistributedCache> {
   const cache = new DistributedCache(options)
   await cache.start()
-  const skew = replicasOf(cache).time.now() - Date.now()
+  const skew = serverSetOf(cache).time.now() - Date.now()
   if (Math.abs(skew) <= MAX_SKEW || attemptsLeft === 1) return cache
   await cache.close()
   return startInSync(options, attemptsLeft - 1)

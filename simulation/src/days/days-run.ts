@@ -5,7 +5,7 @@
  */
 import { CacheError } from '@mtaio/exceptions'
 import { INVALIDATION_TTL } from '../../../packages/distributed/src/redis/format/marker.js'
-import { MAX_LEAD } from '../../../packages/distributed/src/redis/per-server/clock/cluster-clock.js'
+import { MAX_LEAD } from '../../../packages/distributed/src/redis/per-server/clock/shared-clock.js'
 import { MAX_STALENESS } from '../../../packages/distributed/src/store/cache-store.js'
 import { COUNTER, KEYS } from '../calls/keys.js'
 import type { Member } from '../deployments/deployment.js'

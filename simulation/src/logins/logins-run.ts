@@ -8,7 +8,7 @@
  */
 import type { Cache } from '@mtaio/core'
 import { CacheError } from '@mtaio/exceptions'
-import { MAX_LEAD } from '../../../packages/distributed/src/redis/per-server/clock/cluster-clock.js'
+import { MAX_LEAD } from '../../../packages/distributed/src/redis/per-server/clock/shared-clock.js'
 import { Ledger } from '../days/ledger.js'
 import { DAY, MINUTE } from '../days/plan.js'
 import type { SimulatedClient } from '../deployments/client.js'

@@ -9,9 +9,9 @@ import { createClient } from 'redis'
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
 import { numbered } from '#kit/clients/cache-files.js'
 import { openCache, openCacheWithFixedIds } from '#kit/clients/open-cache.js'
-import { replicasOf } from '#kit/clients/replicas.js'
 import { useCommand } from '#kit/clients/run-command.js'
 import { infoOf } from '#kit/clients/server-keys.js'
+import { serverSetOf } from '#kit/clients/server-set.js'
 import type { FaultProxy } from '#kit/faults/fault-proxy.js'
 import { type LinkSpeed, openLink, setSpeed } from '#kit/faults/slow-link.js'
 import {
@@ -73,7 +73,7 @@ describe.runIf(requireRedis()).each(Object.entries(CONNECTIONS))('a new client t
   it('becomes ready after one call that timed out, without further calls', async () => {
     const cache = await open(100, { roundTrip: 60 })
     expect(await cache.getOrSet('key', () => 'loaded')).toBe('loaded')
-    await vi.waitFor(() => expect(replicasOf(cache).readiness.isReady).toBe(true), SOON)
+    await vi.waitFor(() => expect(serverSetOf(cache).readiness.isReady).toBe(true), SOON)
   })
 
   it('starts although connecting takes longer than operationTimeout', async () => {

@@ -6,7 +6,7 @@
 import { describe, expect, it, vi } from 'vitest'
 import { logCommands } from '#kit/clients/command-log.js'
 import { openCacheWithFixedIds } from '#kit/clients/open-cache.js'
-import { replicasOf } from '#kit/clients/replicas.js'
+import { serverSetOf } from '#kit/clients/server-set.js'
 import { command } from '#kit/servers/redis-topologies.js'
 import { startNodes } from '#kit/servers/started-nodes.js'
 import {
@@ -41,14 +41,14 @@ async function startClient() {
   const log = await logCommands(nodes[0]!)
   const cache = openCacheWithFixedIds([log, nodes[1]!], { operationTimeout: 20, writeQuorum: 2 })
   cache.on('error', () => undefined)
-  const replicas = replicasOf(cache)
-  const server = replicas.all[0]!
-  await Promise.all(replicas.all.map((each) => each.restartCheck.run()))
+  const servers = serverSetOf(cache)
+  const server = servers.all[0]!
+  await Promise.all(servers.all.map((each) => each.restartCheck.run()))
   await cache.set('key', 'value')
   const read = async (key: string) => contentOf(await command(nodes[0]!, 'GET', key))
   const write = (key: string, json: string) =>
     changeDocument(server, key, () => ({ content: JSON.parse(json), ttl: 0 }))
-  return { nodes, cache, replicas, server, log, read, write }
+  return { nodes, cache, servers, server, log, read, write }
 }
 
 describe('the stored JSON of missed-write notes', () => {
@@ -92,7 +92,7 @@ describe('the stored JSON of missed-write notes', () => {
     await nodes[1]!.stop()
     const writer = openCacheWithFixedIds(nodes, { operationTimeout: 20, writeQuorum: 1 })
     writer.on('error', () => undefined)
-    const id = replicasOf(writer).time.writer
+    const id = serverSetOf(writer).time.writer
     const storedFields = async () => ((await read(`mtaio#//{notes}${id % 16}`)) as object[]).map(fieldsOf)
     await writer.delete('key')
     await vi.waitFor(
@@ -112,11 +112,11 @@ describe("anti-entropy repair's stored progress", () => {
     `{"notes":[${RESTART}],"servers":["server0"],"cursor":"12345","walker":${walker},"at":${at}}`
 
   /** Requests a resync, and waits until the client looks up its progress. */
-  async function requestResync({ replicas, log, write }: Client): Promise<void> {
+  async function requestResync({ servers, log, write }: Client): Promise<void> {
     log.commands.length = 0
     await write('mtaio#//{notes}11', `[${RESTART}]`)
     await vi.waitFor(async () => {
-      await replicas.notes.pollNow()
+      await servers.notes.pollNow()
       expect(log.commands.flat()).toContain(PROGRESS_KEY)
     }, SOON)
   }
@@ -129,7 +129,7 @@ describe("anti-entropy repair's stored progress", () => {
 
   it('has the released JSON fields when a scan starts, renews its lock, and ends', async () => {
     const client = await startClient()
-    const { time } = client.replicas
+    const { time } = client.servers
     const start = Math.ceil(time.now())
     vi.spyOn(time, 'now').mockImplementation(() => start + 1000 * client.log.count('SCAN'))
     await requestResync(client)
@@ -147,7 +147,7 @@ describe("anti-entropy repair's stored progress", () => {
     ['the lock is its own', (ownId) => unfinished(ownId, FAR_FUTURE)],
   ])('lets a client resume the scan at the stored cursor if %s', async (_, progressOf) => {
     const client = await startClient()
-    await client.write(PROGRESS_KEY, progressOf(client.replicas.time.writer))
+    await client.write(PROGRESS_KEY, progressOf(client.servers.time.writer))
     await requestResync(client)
     await vi.waitFor(() => expect(client.log.count('SCAN')).toBeGreaterThan(0), SOON)
     expect(client.log.commands.find(([name]) => name === 'SCAN')![1]).toBe('12345')

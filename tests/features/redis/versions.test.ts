@@ -8,14 +8,14 @@ import {
   makeVersion,
   timeOf,
 } from '../../../packages/distributed/src/redis/format/version.js'
-import { ClusterClock } from '../../../packages/distributed/src/redis/per-server/clock/cluster-clock.js'
+import { SharedClock } from '../../../packages/distributed/src/redis/per-server/clock/shared-clock.js'
 import { versionOfFailure } from '../../../packages/distributed/src/redis/per-server/clock/version-of-failure.js'
 
 const NOW = 1_000_000
 const WRITER = 7
 
-function stoppedClock(): ClusterClock {
-  return new ClusterClock({ now: () => 0 }, () => NOW, WRITER)
+function stoppedClock(): SharedClock {
+  return new SharedClock({ now: () => 0 }, () => NOW, WRITER)
 }
 
 it('a version follows the newest one seen, even if older ones are seen afterward', () => {

@@ -32,7 +32,7 @@ export interface Scenario {
   /** Starts another client, which knows only what's on the servers. */
   newClient(settings?: Settings): ClusterCache
   /** Returns the servers that hold the key, starting with the one that orders its conditional writes. */
-  replicasOf(key: string): SimulatedNode[]
+  serverSetOf(key: string): SimulatedNode[]
   /** Cuts only the client under test off from these servers. @defaultValue all of them */
   disconnect(nodes?: readonly SimulatedNode[]): void
   /** Ends all outages, and gives the clients time to deliver their retry queues. */
@@ -58,7 +58,7 @@ export function inScenario(deployment: Deployment, test: (scenario: Scenario) =>
       events: recordEvents(client.cache),
       other,
       newClient,
-      replicasOf: (key) => client.set.routing.routeOf(key).owners.map(({ id }) => testbed.node(id)),
+      serverSetOf: (key) => client.set.routing.routeOf(key).owners.map(({ id }) => testbed.node(id)),
       disconnect: (nodes = testbed.nodes) => {
         for (const { id } of nodes) testbed.network.cut(client.name, id, 'both')
       },

@@ -87,8 +87,8 @@ it("after a set has raced with increments, its client's late write doesn't resto
   }))
 
 it('racing sets of a number resolve while the first replica hangs', () =>
-  inScenario(TWO_REPLICAS, async ({ testbed, cache, other, replicasOf }) => {
-    const [first] = replicasOf('heartbeat')
+  inScenario(TWO_REPLICAS, async ({ testbed, cache, other, serverSetOf }) => {
+    const [first] = serverSetOf('heartbeat')
     await cache.set('heartbeat', 0)
     first.mishapOf = () => ({ delay: Number.POSITIVE_INFINITY })
     for (let beat = 1; beat <= 20; beat++) {

@@ -176,8 +176,8 @@ it.each<[string, (cache: Cache) => Promise<unknown>]>([
   ['deleteByPrefix', (cache) => cache.deleteByPrefix('k').catch(allowUnconfirmed)],
   ['a cluster-wide load', (cache) => cache.getOrSet('key', () => 'new', { singleFlight: 'cluster' })],
 ])("%s doesn't wait for its timeout if one of two replicas hangs", (_, call) =>
-  inScenario(TWO_REPLICAS, async ({ testbed, cache, replicasOf }) => {
-    await hang(testbed, replicasOf('key')[0])
+  inScenario(TWO_REPLICAS, async ({ testbed, cache, serverSetOf }) => {
+    await hang(testbed, serverSetOf('key')[0])
     expect(await testbed.durationOf(call(cache.with({ timeout: '1m' })))).toBeLessThan(1500)
   }),
 )

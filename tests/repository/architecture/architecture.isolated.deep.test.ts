@@ -216,7 +216,7 @@ describe('the architecture rules', () => {
     [
       'a store that checks which slot strategy it has',
       rules.topology,
-      { 'packages/distributed/src/redis/store/a.ts': "replicas.layout.kind === 'slotted'" },
+      { 'packages/distributed/src/redis/store/a.ts': "servers.layout.kind === 'slotted'" },
       /only the slot strategy asks layout\.kind/,
     ],
     [
@@ -233,7 +233,7 @@ describe('the architecture rules', () => {
       { 'packages/distributed/src/shared-cache/a.ts': 'store.set.layout.isSlotted' },
       /only the slot strategy asks layout\.isSlotted/,
     ],
-    ...['operations/replica-set', 'replication/reads/quorum-read', 'per-server/replica'].map(
+    ...['operations/server-set', 'replication/reads/quorum-read', 'per-server/server'].map(
       (file): (typeof cases)[number] => [
         `a store that imports ${file}`,
         rules.serversSeam,
@@ -370,7 +370,7 @@ describe('the architecture rules', () => {
       'packages/distributed/src/store/cache-store.ts': `import type { Clock } from 'packages/core/src/time/clock.ts'`,
       'packages/distributed/src/redis/slot-strategies/choose-strategy.ts':
         'export const is = () => this.transport.isSlotted',
-      'packages/distributed/src/redis/store/reads.ts': 'export const is = (replicas) => replicas.layout.groupsOf([])',
+      'packages/distributed/src/redis/store/reads.ts': 'export const is = (servers) => servers.layout.groupsOf([])',
       'packages/distributed/src/redis/transport/resp-transport.ts': `import 'node:net'`,
       'packages/distributed/src/redis/transport/connect.ts': `import 'packages/distributed/src/redis/transport/resp-transport.ts'`,
     })

@@ -58,7 +58,7 @@ const DISTRIBUTED_LAYERS = [
  */
 const CALLS_INTO_REPLICATION: Readonly<Record<string, readonly string[]>> = {
   // The set holds the state of replication, because a second server can be added at any time.
-  'replica-set': [
+  'server-set': [
     'fallback-servers',
     'missed-write-notes/note-poller',
     'missed-write-notes/note-publisher',
@@ -71,7 +71,7 @@ const CALLS_INTO_REPLICATION: Readonly<Record<string, readonly string[]>> = {
   readiness: ['server-list/list-follower'],
   // These two choose the quorum classes if there are several servers.
   'reads/read-record': ['reads/quorum-read'],
-  'writes/replicate': ['writes/quorum-write'],
+  'writes/write-record': ['writes/quorum-write'],
   // Each of these has steps that do nothing on one server.
   'conditional/commit': ['writes/commit-lock', 'writes/copies'],
   'conditional/compare-and-set': ['writes/commit-lock', 'writes/copies', 'writes/one-winner'],
@@ -264,7 +264,7 @@ export const topology: Rule = (graph) => {
 export const serversSeam: Rule = (graph) => {
   const isStore = (path: string): boolean => path.startsWith(`${DISTRIBUTED}redis/store/`)
   const isBelow = (path: string): boolean =>
-    BELOW_SERVERS.includes(roomOf(path)) || path === `${DISTRIBUTED}redis/per-server/replica.ts`
+    BELOW_SERVERS.includes(roomOf(path)) || path === `${DISTRIBUTED}redis/per-server/server.ts`
   const imports = each(graph, ({ path }, imported) =>
     isStore(path) && isBelow(imported) ? 'the store reaches its servers only through Servers' : undefined,
   )

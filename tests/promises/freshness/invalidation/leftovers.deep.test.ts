@@ -3,8 +3,8 @@
 import { ManualClock } from '@mtaio/core/testing'
 import { describe, expect, it, vi } from 'vitest'
 import { openCache } from '#kit/clients/open-cache.js'
-import { replicasOf } from '#kit/clients/replicas.js'
 import { infoOf, keysOn } from '#kit/clients/server-keys.js'
+import { serverSetOf } from '#kit/clients/server-set.js'
 import { FaultProxy } from '#kit/faults/fault-proxy.js'
 import { closeAfterTest, requireRedis, startRedisServer } from '#kit/servers/redis-server.js'
 import { command, startOneShardCluster } from '#kit/servers/redis-topologies.js'
@@ -90,7 +90,7 @@ describe.runIf(requireRedis())('a delete or invalidation in the retry queue', ()
 
   /** Pushes the key deletes out of the retry queue. Real calls would take many seconds to fill it. */
   function overflow(cache: ReturnType<typeof openCache>) {
-    const [{ retryQueue }] = replicasOf(cache).all
+    const [{ retryQueue }] = serverSetOf(cache).all
     for (let i = 0; i < MAX_MISSED_WRITES; i++) retryQueue.add({ id: `mtaio:{lost}${i}`, send: async () => undefined })
   }
 

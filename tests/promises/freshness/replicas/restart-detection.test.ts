@@ -12,8 +12,8 @@ import { inVirtualTime, type SimulatedNode, type Testbed } from '#kit/simulated/
 const ROOT_MARKER_CHECK = /^EVALSHA .*unusedspace/
 
 /** Restarts the key's first replica with the value 10, after the key has reached 100. */
-async function restartWithStaleValue({ cache, replicasOf }: Scenario): Promise<SimulatedNode> {
-  const [first] = replicasOf('key')
+async function restartWithStaleValue({ cache, serverSetOf }: Scenario): Promise<SimulatedNode> {
+  const [first] = serverSetOf('key')
   await cache.increment('key', 10)
   first.takeSnapshot()
   await cache.increment('key', 90)
@@ -60,13 +60,13 @@ describe('after one of two replicas restarts from an old snapshot', () => {
     ['the invalidation of its entries', ROOT_MARKER_CHECK, 'ERR try later'],
   ])("it isn't read while %s (%s) fails with %j, and is resynced afterward", (_, step, message) =>
     inScenario(TWO_REPLICAS, async (scenario) => {
-      const { testbed, cache, newClient, replicasOf } = scenario
+      const { testbed, cache, newClient, serverSetOf } = scenario
       const failure = rejectCommands(await restartWithStaleValue(scenario), step, message)
       for (let i = 0; i < 3; i++) expect(await testbed.sleep(30).then(() => cache.get('key'))).toBe(100)
       failure.stop()
       for (let i = 0; i < 5; i++) await cache.get('missing').then(() => testbed.sleep(600))
       expect(failure.count).toBeGreaterThan(0)
-      replicasOf('key')[1].goDown()
+      serverSetOf('key')[1].goDown()
       expect(await newClient().get('key')).toBe(100)
     }),
   )
@@ -74,15 +74,15 @@ describe('after one of two replicas restarts from an old snapshot', () => {
   it("its stale value isn't returned even if the other replica is down", () =>
     inScenario(TWO_REPLICAS, async (scenario) => {
       await restartWithStaleValue(scenario)
-      scenario.replicasOf('key')[1].goDown()
+      scenario.serverSetOf('key')[1].goDown()
       expect(await valuesReadBy(scenario)).toEqual(new Set([undefined]))
     }))
 
   it('a second restart during the check is detected too', () =>
     inScenario(TWO_REPLICAS, async (scenario) => {
-      const { testbed, cache, replicasOf } = scenario
+      const { testbed, cache, serverSetOf } = scenario
       const restarted = await restartWithStaleValue(scenario)
-      replicasOf('key')[1].goDown()
+      serverSetOf('key')[1].goDown()
       const restartAgain = interceptCommands(
         restarted,
         ROOT_MARKER_CHECK,
@@ -125,13 +125,13 @@ it.each(['READONLY', 'NOPERM'])('a replica that rejects the check with %s can st
 )
 
 it.each(['READONLY', 'NOPERM', 'MISCONF'])("a restarted replica that rejects the check with %s isn't read", (code) =>
-  inScenario(TWO_REPLICAS, async ({ cache, newClient, replicasOf }) => {
-    const [first] = replicasOf('key')
+  inScenario(TWO_REPLICAS, async ({ cache, newClient, serverSetOf }) => {
+    const [first] = serverSetOf('key')
     await cache.set('key', 'deleted')
     first.takeSnapshot()
     await cache.delete('key')
     await cache.close()
-    replicasOf('key')[1].goDown()
+    serverSetOf('key')[1].goDown()
     first.restartFromSnapshot()
     rejectCommands(first, /^EVAL/, `${code} no writes`)
     await expect(newClient().get('key')).rejects.toBeInstanceOf(CacheConnectionError)

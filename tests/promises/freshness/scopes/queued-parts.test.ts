@@ -5,9 +5,9 @@ import { withCache } from '@mtaio/decorators'
 import { CacheConnectionError } from '@mtaio/exceptions'
 import { expect, it, vi } from 'vitest'
 import { openCache } from '#kit/clients/open-cache.js'
-import { replicasOf } from '#kit/clients/replicas.js'
+import { serverSetOf } from '#kit/clients/server-set.js'
 import { startNodes } from '#kit/servers/started-nodes.js'
-import type { WriteHandler } from '../../../../packages/distributed/src/redis/per-server/replica.js'
+import type { WriteHandler } from '../../../../packages/distributed/src/redis/per-server/server.js'
 
 const RESET = new CacheConnectionError('The connection was reset', { code: 'ECONNRESET' })
 
@@ -16,11 +16,11 @@ it("a parent entry on another server is invalidated even if the child's server r
   const options = { inheritTags: true, replicationFactor: 1, operationTimeout: 60 }
   const [writer, reader] = [openCache(nodes, options), openCache(nodes, options)]
   await Promise.all([writer.start(), reader.start()])
-  const replicas = replicasOf(writer)
-  const [away, reachable] = replicas.all
+  const servers = serverSetOf(writer)
+  const [away, reachable] = servers.all
   const idOn = (server: typeof away, keyOf: (id: number) => string) => {
     let id = 0
-    while (!replicas.routing.routeOf(keyOf(id)).owners.includes(server)) id++
+    while (!servers.routing.routeOf(keyOf(id)).owners.includes(server)) id++
     return id
   }
   const userId = idOn(away, (id) => `user:${id}`)
@@ -31,8 +31,8 @@ it("a parent entry on another server is invalidated even if the child's server r
   const visit = () => reader.getOrSet(`page:${pageId}`, () => user(userId))
   // Each client has its own estimate of the servers' time.
   const passReadersTime = async () => {
-    const now = replicasOf(reader).time.now()
-    await expect.poll(() => replicas.time.now(), { timeout: 20_000 }).toBeGreaterThan(now + 1)
+    const now = serverSetOf(reader).time.now()
+    await expect.poll(() => servers.time.now(), { timeout: 20_000 }).toBeGreaterThan(now + 1)
   }
   await visit()
   await passReadersTime()

@@ -54,8 +54,8 @@ describe.each([ONE_SERVER, TWO_REPLICAS, REDIS_CLUSTER])('on $name', (servers) =
 })
 
 it('a lease that one replica granted without responding is released if the next replica denies it', () =>
-  inScenario({ ...TWO_REPLICAS, settings: CLUSTER }, async ({ cache, other, testbed, replicasOf, recover }) => {
-    const first = replicasOf('key')[0]!
+  inScenario({ ...TWO_REPLICAS, settings: CLUSTER }, async ({ cache, other, testbed, serverSetOf, recover }) => {
+    const first = serverSetOf('key')[0]!
     testbed.network.cut('other', first.id, 'both')
     await Promise.all([other.set('probe', 1), testbed.sleep(3000)])
     const load = await beginLoad(other, 'key')

@@ -74,10 +74,10 @@ export function itInEachOutage(place: Place, title: string, test: (outage: Outag
 }
 
 /** Call this just before the calls start. It resolves when the outage has ended. */
-export async function runOutage({ testbed, node, replicasOf }: Scenario, outage: Outage): Promise<void> {
+export async function runOutage({ testbed, node, serverSetOf }: Scenario, outage: Outage): Promise<void> {
   const { failure, shard, replica, from, to } = outage
   if (from > 0) await testbed.sleep(from)
-  FAILURES[failure](replica === undefined ? node : replicasOf(KEY)[replica]!, shard)
+  FAILURES[failure](replica === undefined ? node : serverSetOf(KEY)[replica]!, shard)
   await testbed.sleep(to - from)
   testbed.endFailures()
 }

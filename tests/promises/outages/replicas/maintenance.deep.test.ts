@@ -6,7 +6,7 @@
 import { ManualClock } from '@mtaio/core/testing'
 import { describe, expect, it, vi } from 'vitest'
 import { logCommands } from '#kit/clients/command-log.js'
-import { replicasOf } from '#kit/clients/replicas.js'
+import { serverSetOf } from '#kit/clients/server-set.js'
 import { FaultProxy } from '#kit/faults/fault-proxy.js'
 import {
   closeAfterTest,
@@ -146,16 +146,16 @@ describe.runIf(requireRedis())('a rolling restart', () => {
     const cache = open([a!, log])
     await fill(cache)
     await command(b!, 'EVAL', "for i = 1, 10000 do redis.call('SET', i, '') end", '0')
-    const replicas = replicasOf(cache)
-    const now = replicas.time.now()
+    const servers = serverSetOf(cache)
+    const now = servers.time.now()
     log.commands.length = 0
     for (const at of [now, now + 1]) {
-      await storeNote(replicas.byId(addressOf(a!))!, restartNoteFor(addressOf(a!), at))
-      await replicas.notes.pollNow()
+      await storeNote(servers.byId(addressOf(a!))!, restartNoteFor(addressOf(a!), at))
+      await servers.notes.pollNow()
     }
     await vi.waitFor(async () => {
-      await replicas.notes.pollNow()
-      expect(replicas.notes.restarts).toEqual([])
+      await servers.notes.pollNow()
+      expect(servers.notes.restarts).toEqual([])
     }, SOON)
     const cursors = log.commands.flatMap(([name, cursor]) => (name === 'SCAN' ? [cursor] : []))
     expect(cursors.length).toBeLessThan(1.5 * new Set(cursors).size)

@@ -3,8 +3,8 @@ import type { Cache } from '@mtaio/core'
 import { CacheConnectionError } from '@mtaio/exceptions'
 import { describe, expect, it, vi } from 'vitest'
 import { inVirtualTime } from '#kit/simulated/virtual-time.js'
-import { MAX_LEAD } from '../../../../packages/distributed/src/redis/per-server/clock/cluster-clock.js'
-import type { Replica, WriteHandler } from '../../../../packages/distributed/src/redis/per-server/replica.js'
+import { MAX_LEAD } from '../../../../packages/distributed/src/redis/per-server/clock/shared-clock.js'
+import type { Server, WriteHandler } from '../../../../packages/distributed/src/redis/per-server/server.js'
 
 const RESET = new CacheConnectionError('The connection was reset', { code: 'ECONNRESET' })
 const KEYS = Array.from({ length: 40 }, (_, index) => `key ${index}`)
@@ -36,7 +36,7 @@ describe.each([
       let isUp = true
       Object.defineProperty(silent, 'isUp', { get: () => isUp, set: () => undefined })
       const unanswered: WriteHandler[] = []
-      const failOn = (server: Replica) => (handler: WriteHandler) =>
+      const failOn = (server: Server) => (handler: WriteHandler) =>
         testbed.time.schedule(() => handler.onWriteError(server, RESET, false), 1)
       vi.spyOn(silent, 'write')
         .mockImplementation(failOn(silent))

@@ -7,7 +7,7 @@ import { DistributedCache, type DistributedCacheOptions } from '@mtaio/distribut
 import { describe, expect, it, vi } from 'vitest'
 import { numbered } from '#kit/clients/cache-files.js'
 import { asVisitor } from '#kit/clients/open-cache.js'
-import { replicasOf } from '#kit/clients/replicas.js'
+import { serverSetOf } from '#kit/clients/server-set.js'
 import { FaultProxy } from '#kit/faults/fault-proxy.js'
 import { stall } from '#kit/faults/server-trouble.js'
 import { closeAfterTest, requireRedis, startRedisServer } from '#kit/servers/redis-server.js'
@@ -95,7 +95,7 @@ async function open({ nodes, direct, fail }: Deployment, options: Partial<Distri
     '1h',
   )
   await writer.setMany(STORED.map((key) => [key, 'old', { tags: [key], ttl: '1h' }] as const))
-  const { all } = replicasOf(writer)
+  const { all } = serverSetOf(writer)
   const outage = async (change: (impatient: Namespace) => Promise<unknown>, meanwhile?: () => Promise<unknown>) => {
     codes.clear()
     const restore = fail()
@@ -241,7 +241,7 @@ describe.runIf(requireRedis())('a retry queue overflow', { timeout: 240_000 }, (
       (cache) => Promise.allSettled(tenants.map((name) => cache.namespace(name).clear())),
       async () => proxies[1]!.begin(longer),
     )
-    const { all } = replicasOf(writer)
+    const { all } = serverSetOf(writer)
     const queued = () => nodes.map((node) => all.find(({ id }) => id === node)!.retryQueue.size > 0)
     await eventually(() => expect(queued()).toEqual([false, true]))
     expect(await doctor(nodes)).not.toContain('has lost entries')
@@ -289,7 +289,7 @@ describe.runIf(requireRedis())('a retry queue overflow', { timeout: 240_000 }, (
     const { writer, survivors } = await open(deployment)
     const restore = deployment.fail()
     await expect(writer.with({ timeout: '200ms' }).deleteByTag(tags)).rejects.toThrow()
-    const [server] = replicasOf(writer).all
+    const [server] = serverSetOf(writer).all
     await eventually(() => expect(server!.isUp).toBe(false))
     restore()
     await eventually(() => writer.namespace('other').set('key', 1))

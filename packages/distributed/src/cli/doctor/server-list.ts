@@ -8,12 +8,12 @@ import { type CheckResult, note, problem } from './finding.js'
 
 /** @param used - The IDs of the servers that the cache uses, if known. */
 export function judgeServerList(
-  { replicas }: OpenRedis,
+  { serverSet }: OpenRedis,
   used: readonly string[] | undefined,
   connection: Connection,
 ): CheckResult[] {
   if (used === undefined) return []
-  const { lists, wanted } = replicas
+  const { lists, wanted } = serverSet
   const { stored } = lists
   const inEffect = `the application uses the nodes ${used.join(', ')}`
   const added = wanted.filter((server) => !used.includes(lists.idOf(server))).map(({ id }) => id)

@@ -5,7 +5,7 @@ import { CacheConfigError, CacheError } from '@mtaio/exceptions'
 import { assemble } from '../../redis/cache/assemble.js'
 import { checkDistributedOptions } from '../../redis/cache/options.js'
 import { describeList, isSameList, type ServerList } from '../../redis/format/server-list.js'
-import { ClusterClock } from '../../redis/per-server/clock/cluster-clock.js'
+import { SharedClock } from '../../redis/per-server/clock/shared-clock.js'
 import { type RepairReport, repair as repairReplicas } from '../../redis/replication/repair/repair.js'
 import { connect } from '../../redis/transport/connect.js'
 import { CONNECTION_NOTE, CONNECTION_OPTIONS, type Connection, connectionOf } from '../connection.js'
@@ -57,25 +57,25 @@ async function carryOut(
   { options }: Connection,
 ): Promise<{ list: ServerList; report: RepairReport }> {
   const checked = { ...checkDistributedOptions({ ...options, replicationFactor }), nodes }
-  const time = new ClusterClock(systemClock, Date.now, randomInt(2 ** 32))
-  const { root, replicas } = assemble(checked, {
+  const time = new SharedClock(systemClock, Date.now, randomInt(2 ** 32))
+  const { root, servers: serverSet } = assemble(checked, {
     ...connect(nodes, undefined, checked.namespace),
     time,
     random: Math.random,
   })
-  const { lists } = replicas
+  const { lists } = serverSet
   root.state.reporter.events.on('error', (error) => {
     // That event only advises running this command.
     if (!(error instanceof CacheError && error.code === 'OTHER_NODES')) warn(describeError(error))
   })
   try {
-    for (const id of removedIds) replicas.removeNode(id)
-    const report = await replicas.timers.keptAlive(async () => {
+    for (const id of removedIds) serverSet.removeNode(id)
+    const report = await serverSet.timers.keptAlive(async () => {
       const { client } = root.state.entries
       await client.store.start?.(client.optionalCall({}, 1))
       if (lists.stored !== undefined && !isSameList(lists.stored.list, lists.wanted))
         warn(`switching to the nodes ${describeList(lists.wanted)}, which can take a few minutes`)
-      return repairReplicas(replicas)
+      return repairReplicas(serverSet)
     })
     return { list: lists.wanted, report }
   } finally {

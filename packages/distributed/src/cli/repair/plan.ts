@@ -5,7 +5,7 @@
 import { CacheConfigError } from '@mtaio/exceptions'
 import type { StoredList } from '../../redis/format/server-list.js'
 import { readListCopy, readPastUse } from '../../redis/per-server/documents/server-list.js'
-import type { Replica } from '../../redis/per-server/replica.js'
+import type { Server } from '../../redis/per-server/server.js'
 import { type NodeAddress, parseNode, parseNodes } from '../../redis/transport/addresses/node-address.js'
 import { type Connection, isAddress } from '../connection.js'
 import { OpenRedis } from '../store/redis.js'
@@ -71,20 +71,20 @@ function indexOf(text: string, addresses: readonly NodeAddress[]): number {
 
 async function survey(connection: Connection): Promise<Survey> {
   const store = new OpenRedis(connection, 'read')
-  const { replicas } = store
-  const read = async (server: Replica) => {
+  const { serverSet } = store
+  const read = async (server: Server) => {
     const [copy, pastUse] = await Promise.all([readListCopy(server), readPastUse(server)])
     return { address: server.id, id: copy instanceof Error ? undefined : copy?.self, pastUse }
   }
   try {
-    await replicas.readiness.wait(replicas.call())
+    await serverSet.readiness.wait(serverSet.call())
     const usedIds = (await store.nodesOfApplication()) ?? []
-    const answers = await replicas.timers.keptAlive(() => Promise.all(replicas.wanted.map(read)))
+    const answers = await serverSet.timers.keptAlive(() => Promise.all(serverSet.wanted.map(read)))
     // With a mistyped namespace, a success would tell the operator to stop a server that the real cache still needs.
     if (usedIds.length === 0 && answers.every(({ pastUse }) => pastUse.kind === 'unused'))
-      throw new NoMatchError(`no server has data for the cache ${quote(replicas.deps.root)}: is --namespace right?`)
+      throw new NoMatchError(`no server has data for the cache ${quote(serverSet.deps.root)}: is --namespace right?`)
     const storedIds = new Map(answers.flatMap(({ address, id }) => (id === undefined ? [] : [[address, id] as const])))
-    return { stored: replicas.lists.stored, usedIds, storedIds }
+    return { stored: serverSet.lists.stored, usedIds, storedIds }
   } finally {
     await store.close()
   }

@@ -1,7 +1,7 @@
 /** The statistics and events that `DistributedCache` adds to those of other caches. */
 import type { CacheEvents } from '@mtaio/core'
 import type { SharedCacheStats } from '../../shared-cache/types.js'
-import type { Replica } from '../per-server/replica.js'
+import type { Server } from '../per-server/server.js'
 
 /** The events of a `DistributedCache`. It's the only cache that emits `'node-down'` and `'node-up'`. */
 export type DistributedCacheEvents<T> = CacheEvents<T>
@@ -33,8 +33,8 @@ export interface DistributedCacheStats extends SharedCacheStats {
   readonly repairs: number
 }
 
-export function statsOf(replica: Replica): NodeStats {
-  const { id, isUp, inFlight, errors, timeouts, retryQueue, latency } = replica
+export function statsOf(server: Server): NodeStats {
+  const { id, isUp, inFlight, errors, timeouts, retryQueue, latency } = server
   const [p50, p95, p99] = [0.5, 0.95, 0.99].map((part) => latency.quantile(part)!)
   return Object.freeze({
     node: id,

@@ -6,7 +6,7 @@ import { formatKeyOf, KeySpace, parseKey } from '../format/keys.js'
 import { CHECKED, checkedKeyOf, isCurrentState, isOldState } from '../format/old-data.js'
 import type { Version } from '../format/version.js'
 import { scanServer } from '../operations/scans/scan.js'
-import type { Replica } from '../per-server/replica.js'
+import type { Server } from '../per-server/server.js'
 import { textOf } from '../transport/protocol/reply.js'
 import { format0KeysOn } from './cleanup.js'
 import { Origin, originOf } from './formats/format-1-timestamps.js'
@@ -15,22 +15,22 @@ import { type MigrationRun, PAGE } from './run.js'
 
 /** Resolves to whether there's anything to convert, and adds to the run's findings. */
 export async function survey(run: MigrationRun): Promise<boolean> {
-  const { replicas, findings } = run
-  const { root } = replicas.deps
+  const { servers, findings } = run
+  const { root } = servers.deps
   /** For each server with old data, whether a client of format 2 has taken it for current. */
   const overlooked: boolean[] = []
-  for (const replica of replicas.all) {
-    const state = textOf(await run.request(replica, ['GET', formatKeyOf(root)]))
-    const hasFormat0 = await hasFormat0Keys(run, replica)
+  for (const server of servers.all) {
+    const state = textOf(await run.request(server, ['GET', formatKeyOf(root)]))
+    const hasFormat0 = await hasFormat0Keys(run, server)
     if (hasFormat0) {
       run.old.format0.isPresent = true
       findings.add('format-0')
     }
     if (isOldState(state)) overlooked.push(false)
-    else if (hasFormat0 || (await hasOldEnvelopes(run, replica))) {
+    else if (hasFormat0 || (await hasOldEnvelopes(run, server))) {
       // Either key may have been evicted.
       overlooked.push(
-        isCurrentState(state) || textOf(await run.request(replica, ['GET', checkedKeyOf(root)])) === CHECKED,
+        isCurrentState(state) || textOf(await run.request(server, ['GET', checkedKeyOf(root)])) === CHECKED,
       )
     }
   }
@@ -42,27 +42,27 @@ export async function survey(run: MigrationRun): Promise<boolean> {
 /** Resolves to the versions of the timestamps among these keys that a client of release 0.2 wrote. */
 export async function oldClientTimestamps(
   run: MigrationRun,
-  replica: Replica,
+  server: Server,
   keys: readonly string[],
 ): Promise<Version[]> {
-  const timestamps = await timestampsAmong(run, replica, keys)
+  const timestamps = await timestampsAmong(run, server, keys)
   const versions = [...timestamps.values()].map(({ version }) => version)
   return versions.filter((version) => originOf(version) === Origin.oldClient)
 }
 
-async function hasFormat0Keys(run: MigrationRun, replica: Replica): Promise<boolean> {
-  for await (const keys of format0KeysOn(run, replica)) if (keys.length > 0) return true
+async function hasFormat0Keys(run: MigrationRun, server: Server): Promise<boolean> {
+  for await (const keys of format0KeysOn(run, server)) if (keys.length > 0) return true
   return false
 }
 
-async function hasOldEnvelopes(run: MigrationRun, replica: Replica): Promise<boolean> {
-  const { replicas } = run
-  const { root } = replicas.deps
+async function hasOldEnvelopes(run: MigrationRun, server: Server): Promise<boolean> {
+  const { servers } = run
+  const { root } = servers.deps
   let scanned = 0
-  for await (const keys of scanServer(replicas, replica, new KeySpace(root).patternBelow, run.call, PAGE)) {
-    if ((await oldClientTimestamps(run, replica, keys)).length > 0) return true
+  for await (const keys of scanServer(servers, server, new KeySpace(root).patternBelow, run.call, PAGE)) {
+    if ((await oldClientTimestamps(run, server, keys)).length > 0) return true
     const entries = keys.filter((key) => parseKey(root, key)?.kind === 'entry')
-    for await (const records of recordsUnder(run, replica, entries)) {
+    for await (const records of recordsUnder(run, server, entries)) {
       if (records.some(({ old }) => old !== undefined)) return true
     }
     scanned += entries.length

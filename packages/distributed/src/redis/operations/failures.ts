@@ -37,13 +37,13 @@ export function allServersFailedError({ isClosed }: Closable, errors: ServerErro
 
 /** Creates the error for an operation that didn't reach its quorum. `text` describes what happened. */
 export function quorumError(
-  replicas: Closable,
+  servers: Closable,
   text: string,
   required: number,
   acknowledged: number,
   causes: ServerErrors,
 ): CacheError {
-  if (acknowledged === 0) return allServersFailedError(replicas, causes)
+  if (acknowledged === 0) return allServersFailedError(servers, causes)
   const [cause] = causes.values()
   const why = cause === undefined ? '' : `; the first error: ${cause.message}`
   return new CacheQuorumError(text + why, { required, acknowledged, causes, cause })

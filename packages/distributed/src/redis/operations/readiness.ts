@@ -7,23 +7,23 @@ import type { Clock } from '@mtaio/core'
 import { LONG_AGO } from '@mtaio/core/engine'
 import { CacheConfigError, type CacheError, CacheTimeoutError } from '@mtaio/exceptions'
 import { markRefused } from '../../store/outcome.js'
-import type { ClusterClock } from '../per-server/clock/cluster-clock.js'
+import type { SharedClock } from '../per-server/clock/shared-clock.js'
 import type { Timers } from '../per-server/clock/timers.js'
 import { markAsUsedAlone } from '../per-server/documents/server-list.js'
 import { type OperationContext, RETRY_PAUSES, SAME_DEADLINE } from '../per-server/operation-context.js'
-import type { Replica } from '../per-server/replica.js'
+import type { Server } from '../per-server/server.js'
 import type { ListFollower } from '../replication/server-list/list-follower.js'
 import { deniesAccess, isSetupError, isTransient, notAnsweredError } from '../transport/errors.js'
 import { allServersFailedError, type ServerErrors } from './failures.js'
 import type { FormatCheck } from './format-check.js'
 
-/** The part of a `ReplicaSet` that is used here. */
-interface Replicas {
-  readonly all: readonly Replica[]
-  readonly connected: readonly Replica[]
+/** The part of a `ServerSet` that is used here. */
+interface ServerSetView {
+  readonly all: readonly Server[]
+  readonly connected: readonly Server[]
   readonly lists: ListFollower
   readonly formatCheck: FormatCheck
-  readonly time: ClusterClock
+  readonly time: SharedClock
   readonly timers: Timers
   readonly isClosed: boolean
   readonly deps: {
@@ -43,7 +43,7 @@ const CHECK_IN_EVERY = 60_000
 
 export class Readiness {
   /**
-   * When the checks lapse, in ms of `ClusterClock.elapsed`. `../replication/server-list/list-follower.ts` extends it.
+   * When the checks lapse, in ms of `SharedClock.elapsed`. `../replication/server-list/list-follower.ts` extends it.
    */
   validUntil = LONG_AGO
   #isReady = false
@@ -57,14 +57,14 @@ export class Readiness {
   /** When the next periodic check is due, in ms on the monotonic clock. */
   #checkInAt: number
   #isPreparingInBackground = false
-  readonly #checkingIn = new Set<Replica>()
+  readonly #checkingIn = new Set<Server>()
   /** Whether this client has run long enough to reach its first periodic check. */
   #isLongRunning = false
   /** When calls on data that can't be reloaded stop waiting for the first format check, in ms on the monotonic clock. */
   #layoutGraceEndsAt: number | undefined
 
-  constructor(private readonly replicas: Replicas) {
-    this.#checkInAt = replicas.deps.clock.now() + CHECK_IN_EVERY
+  constructor(private readonly servers: ServerSetView) {
+    this.#checkInAt = servers.deps.clock.now() + CHECK_IN_EVERY
   }
 
   get isReady(): boolean {
@@ -73,7 +73,7 @@ export class Readiness {
 
   /** Whether the checks have yet to lapse. */
   get isCurrent(): boolean {
-    return this.replicas.time.elapsed() < this.validUntil
+    return this.servers.time.elapsed() < this.validUntil
   }
 
   /**
@@ -85,55 +85,55 @@ export class Readiness {
    * @throws CacheConfigError if the cache has data in an older format, or a replica doesn't allow INFO.
    */
   wait(call: OperationContext): Promise<void> | undefined {
-    const { replicas } = this
+    const { servers } = this
     if (!this.#isInUse) this.#beginUse()
     // This reads the clocks, which also brings `wasInDoubt` up to date.
     const { isCurrent } = this
-    if (replicas.time.wasInDoubt) this.#isReady = false
-    if (call.isOriginal && !replicas.formatCheck.isClear && !this.#hasAwaitedLayout) return this.#waitForLayout(call)
-    const hasPassed = this.#isReady && replicas.formatCheck.refusal === undefined
-    if (!hasPassed || !replicas.all.some(({ isUp }) => isUp)) return this.#waitUntilUsable(call)
+    if (servers.time.wasInDoubt) this.#isReady = false
+    if (call.isOriginal && !servers.formatCheck.isClear && !this.#hasAwaitedLayout) return this.#waitForLayout(call)
+    const hasPassed = this.#isReady && servers.formatCheck.refusal === undefined
+    if (!hasPassed || !servers.all.some(({ isUp }) => isUp)) return this.#waitUntilUsable(call)
     // Estimate the current time from the deadline to avoid another clock read.
-    if (call.deadline - replicas.deps.operationTimeout > this.#checkInAt) this.#checkInEverywhere()
+    if (call.deadline - servers.deps.operationTimeout > this.#checkInAt) this.#checkInEverywhere()
     return isCurrent ? undefined : this.#renew(call)
   }
 
   /** For an operation that has already passed `wait`: returns a promise if the checks have lapsed since. */
   waitIfLapsed(call: OperationContext): Promise<void> | undefined {
     const { isCurrent } = this
-    if (this.replicas.time.wasInDoubt) return this.wait(call)
+    if (this.servers.time.wasInDoubt) return this.wait(call)
     return isCurrent ? undefined : this.#renew(call)
   }
 
   /** Like `wait`, but also waits for a format check that other operations go ahead without (see `#checkFormat`). */
   waitToInvalidate(call: OperationContext): Promise<void> | undefined {
-    const { formatCheck, timers } = this.replicas
+    const { formatCheck, timers } = this.servers
     if (!this.#isInUse) this.#beginUse()
     return formatCheck.isClear ? this.wait(call) : timers.keptAlive(() => this.#becomeClear(call))
   }
 
   /** Like `wait`, but accepts data in an older format. */
   waitToMigrate(call: OperationContext): Promise<void> {
-    if (!this.#isInUse) this.replicas.formatCheck.reserveForMigration()
+    if (!this.#isInUse) this.servers.formatCheck.reserveForMigration()
     return this.#becomeReady(call)
   }
 
   /** Rechecks one server's time, record format, and server list in the background. */
-  checkIn(replica: Replica): void {
+  checkIn(server: Server): void {
     // A check that's already in flight is enough: its commands use the new connection, and are often what opened it.
-    if (this.#checkingIn.has(replica)) return
-    this.#checkingIn.add(replica)
-    void this.replicas.formatCheck.begin(replica)
-    void this.#readList(replica).then(() => this.#checkingIn.delete(replica))
+    if (this.#checkingIn.has(server)) return
+    this.#checkingIn.add(server)
+    void this.servers.formatCheck.begin(server)
+    void this.#readList(server).then(() => this.#checkingIn.delete(server))
   }
 
   #beginUse(): void {
     this.#isInUse = true
-    if (this.replicas.formatCheck.endReservation()) this.#isReady = false
+    if (this.servers.formatCheck.endReservation()) this.#isReady = false
   }
 
   get #hasAwaitedLayout(): boolean {
-    return this.#layoutGraceEndsAt !== undefined && this.replicas.deps.clock.now() >= this.#layoutGraceEndsAt
+    return this.#layoutGraceEndsAt !== undefined && this.servers.deps.clock.now() >= this.#layoutGraceEndsAt
   }
 
   /**
@@ -141,11 +141,11 @@ export class Readiness {
    * counter. So on such data, a short timeout doesn't shorten the wait for the check (see `#checkFormat`).
    */
   async #waitForLayout(call: OperationContext): Promise<void> {
-    const { formatCheck, timers, deps } = this.replicas
+    const { formatCheck, timers, deps } = this.servers
     const began = deps.clock.now()
     await this.#waitUntilUsable(call)
     if (formatCheck.isClear) return
-    const cluster = this.replicas.all[0]!
+    const cluster = this.servers.all[0]!
     this.#layoutGraceEndsAt ??= deps.clock.now() + MAX_SHARD_GRACE
     const limit = Math.min(call.deadline, this.#layoutGraceEndsAt)
     const isLate = (await timers.until(limit, formatCheck.whenChecked(cluster), 'late')) === 'late'
@@ -156,7 +156,7 @@ export class Readiness {
 
   /** Rereads the stored server list, which operations only wait for if this client's copy has become too old. */
   #renew(call: OperationContext): Promise<void> | undefined {
-    return this.replicas.lists.recheck() ? undefined : this.#waitUntilUsable(call)
+    return this.servers.lists.recheck() ? undefined : this.#waitUntilUsable(call)
   }
 
   #waitUntilUsable(call: OperationContext): Promise<void> {
@@ -164,7 +164,7 @@ export class Readiness {
     const waiting = this.#waiting
     const isAlike = waiting?.maxWaitWhileDown === maxWaitWhileDown && deadline >= waiting.deadline
     if (isAlike && deadline < waiting.deadline + SAME_DEADLINE) return waiting.ready
-    const ready = this.replicas.timers
+    const ready = this.servers.timers
       .keptAlive(() => this.#becomeUsable(call))
       .finally(() => {
         if (this.#waiting?.ready === ready) this.#waiting = undefined
@@ -173,63 +173,63 @@ export class Readiness {
     return ready
   }
 
-  async #readList(replica: Replica): Promise<void> {
-    const { replicas } = this
+  async #readList(server: Server): Promise<void> {
+    const { servers } = this
     // The record format check also waits for this `TIME` response. Both then resume in the same tick, so their reads
     // are batched.
-    this.#reportIfUnusable(replica, await replica.timeCheck.join().answered)
-    replicas.mergeSeeds()
-    if (!replicas.connected.includes(replica)) return
-    const isAlone = replicas.connected.length === 1 && !replicas.deps.isVisitor
-    await Promise.all([replicas.lists.read(replica), isAlone && markAsUsedAlone(replica, this.#isLongRunning)])
+    this.#reportIfUnusable(server, await server.timeCheck.join().answered)
+    servers.mergeSeeds()
+    if (!servers.connected.includes(server)) return
+    const isAlone = servers.connected.length === 1 && !servers.deps.isVisitor
+    await Promise.all([servers.lists.read(server), isAlone && markAsUsedAlone(server, this.#isLongRunning)])
   }
 
   async #becomeUsable(call: OperationContext): Promise<void> {
-    const { formatCheck, timers } = this.replicas
+    const { formatCheck, timers } = this.servers
     const wasRefused = formatCheck.refusal !== undefined
     await this.#becomeReady(call)
     if (wasRefused) await timers.until(call.deadline, formatCheck.repeatRefusals(), undefined)
     for (const { beganAt, ended } of formatCheck.conversions) {
       // A call that can do without the cache only waits if the conversion may still turn out to be short.
-      const limit = call.maxWaitWhileDown > 0 ? call.deadline : beganAt + this.replicas.deps.operationTimeout
+      const limit = call.maxWaitWhileDown > 0 ? call.deadline : beganAt + this.servers.deps.operationTimeout
       await timers.until(Math.min(call.deadline, limit), ended, undefined)
     }
     if (formatCheck.refusal !== undefined) throw markRefused(formatCheck.refusal)
-    await this.replicas.lists.whenUsable(call.deadline)
+    await this.servers.lists.whenUsable(call.deadline)
   }
 
   async #becomeClear(call: OperationContext): Promise<void> {
-    const { replicas } = this
-    const { formatCheck, timers } = replicas
-    const { clock } = replicas.deps
+    const { servers } = this
+    const { formatCheck, timers } = servers
+    const { clock } = servers.deps
     const began = clock.now()
     const lastAttempt = Math.min(call.deadline, began + call.maxWaitWhileDown) - RETRY_PAUSES.cap
     await this.wait(call)
     while (!formatCheck.isClear) {
       // Only a Redis Cluster gets here, and it counts as one server.
-      const cluster = replicas.all[0]!
+      const cluster = servers.all[0]!
       const timeout = notAnsweredError(cluster.id, 'the check of the record format', call.deadline - began)
       const error =
         formatCheck.refusal ?? (await timers.until(call.deadline, formatCheck.whenChecked(cluster), timeout))
       if (error === undefined || formatCheck.isClear) continue
-      if (!isTransient(error) || replicas.isClosed || clock.now() >= lastAttempt) throw markRefused(error)
+      if (!isTransient(error) || servers.isClosed || clock.now() >= lastAttempt) throw markRefused(error)
       await timers.pause(RETRY_PAUSES.cap)
     }
   }
 
   async #becomeReady({ deadline, maxWaitWhileDown }: OperationContext): Promise<void> {
-    const { replicas } = this
-    const { clock } = replicas.deps
+    const { servers } = this
+    const { clock } = servers.deps
     let errors: ServerErrors = new Map()
     let wasDenied = false
     let isOutOfTime = false
     for (;;) {
       if (this.#areDownFor(maxWaitWhileDown)) {
-        return this.#refuse(new Map(replicas.all.map(({ id, failure }) => [id, failure!])))
+        return this.#refuse(new Map(servers.all.map(({ id, failure }) => [id, failure!])))
       }
       if (this.#hasCurrentChecks) return
-      if (replicas.isClosed || isOutOfTime || clock.now() >= deadline)
-        throw markRefused(allServersFailedError(replicas, errors))
+      if (servers.isClosed || isOutOfTime || clock.now() >= deadline)
+        throw markRefused(allServersFailedError(servers, errors))
       // End the attempt slightly before the deadline, so that the operation can report the servers' own errors.
       errors = await this.#prepareAll(deadline - Math.min(RETRY_PAUSES.base, (deadline - clock.now()) / 2))
       if (this.#hasCurrentChecks) continue
@@ -245,21 +245,21 @@ export class Readiness {
       } else if (left > 0 && !this.#areDownFor(maxWaitWhileDown)) {
         // The timer can fire just before the deadline. Another attempt would then report that it has waited 0 ms.
         isOutOfTime = left <= RETRY_PAUSES.cap
-        await replicas.timers.pause(Math.min(RETRY_PAUSES.cap, left))
+        await servers.timers.pause(Math.min(RETRY_PAUSES.cap, left))
       }
     }
   }
 
   /** Whether a server has passed the checks, and the machine hasn't been suspended since. */
   get #hasCurrentChecks(): boolean {
-    return this.#isReady && !this.replicas.time.isInDoubt
+    return this.#isReady && !this.servers.time.isInDoubt
   }
 
   async #refuse(errors: ServerErrors): Promise<never> {
     // Yield first. Otherwise, a caller that retries immediately would starve the event loop, and ping replies would
     // never be read.
-    await this.replicas.timers.pause(0)
-    throw markRefused(allServersFailedError(this.replicas, errors))
+    await this.servers.timers.pause(0)
+    throw markRefused(allServersFailedError(this.servers, errors))
   }
 
   /** The checks take several round trips. If no caller has that much time, they must finish without one. */
@@ -267,28 +267,28 @@ export class Readiness {
     if (this.#isPreparingInBackground) return
     this.#isPreparingInBackground = true
     // The first attempt may join checks that the caller started, and fail with them.
-    for (let attempt = 0; attempt < 2 && !this.replicas.isClosed; attempt++) {
-      await this.#prepareAll(this.replicas.all[0]!.probeDeadline, true)
+    for (let attempt = 0; attempt < 2 && !this.servers.isClosed; attempt++) {
+      await this.#prepareAll(this.servers.all[0]!.probeDeadline, true)
       if (this.#isReady) break
     }
     this.#isPreparingInBackground = false
   }
 
   #areDownFor(ms: number): boolean {
-    const now = this.replicas.deps.clock.now()
-    return this.replicas.all.every(({ isUp, downSince }) => !isUp && now - downSince >= ms)
+    const now = this.servers.deps.clock.now()
+    return this.servers.all.every(({ isUp, downSince }) => !isUp && now - downSince >= ms)
   }
 
   async #prepareAll(deadline: number, isBackground = false): Promise<ServerErrors> {
-    const { all, deps } = this.replicas
+    const { all, deps } = this.servers
     const errors = new Map<string, CacheError>()
     let isPrepared = false
     await new Promise<void>((resolve) => {
       let left = all.length
-      for (const replica of all) {
-        void this.#prepare(replica, deadline, isBackground).then((error) => {
+      for (const server of all) {
+        void this.#prepare(server, deadline, isBackground).then((error) => {
           if (error === undefined) isPrepared = true
-          else errors.set(replica.id, error)
+          else errors.set(server.id, error)
           // One ready server is enough to start, so don't wait long for others that may hang.
           if (--left === 0) resolve()
           else if (isPrepared) deps.clock.setTimer(resolve, OTHERS_GRACE)
@@ -299,36 +299,36 @@ export class Readiness {
     return errors
   }
 
-  async #prepare(replica: Replica, deadline: number, isBackground: boolean): Promise<CacheError | undefined> {
-    const { replicas } = this
-    const limit = deadline - replicas.deps.clock.now()
+  async #prepare(server: Server, deadline: number, isBackground: boolean): Promise<CacheError | undefined> {
+    const { servers } = this
+    const limit = deadline - servers.deps.clock.now()
     // If the `TIME` command is forbidden, the local clock is used instead.
-    const error = await replica.timeCheck.begin(deadline).measured
+    const error = await server.timeCheck.begin(deadline).measured
     if (error !== undefined && isTransient(error)) return error
-    this.#reportIfUnusable(replica, error)
+    this.#reportIfUnusable(server, error)
     // A client that was rejected doesn't know yet whether the server uses hash slots, which affects its commands.
     if (error !== undefined && isSetupError(error)) return error
-    replicas.mergeSeeds()
-    if (!replicas.connected.includes(replica)) return this.#prepare(replicas.all[0]!, deadline, isBackground)
+    servers.mergeSeeds()
+    if (!servers.connected.includes(server)) return this.#prepare(servers.all[0]!, deadline, isBackground)
     const checks = Promise.all([
-      this.#checkFormat(replica, deadline, isBackground),
-      replica.restartCheck.run(),
-      replicas.lists.readOnce(replica),
+      this.#checkFormat(server, deadline, isBackground),
+      server.restartCheck.run(),
+      servers.lists.readOnce(server),
     ])
     // The checks have their own deadlines. Waiting with a timer would keep the process alive.
-    const failures = await (isBackground ? checks : replicas.timers.until(deadline, checks, undefined))
+    const failures = await (isBackground ? checks : servers.timers.until(deadline, checks, undefined))
     if (failures !== undefined) return failures.find((each) => each !== undefined)
-    return notAnsweredError(replica.id, 'the checks before the first call', limit)
+    return notAnsweredError(server.id, 'the checks before the first call', limit)
   }
 
   /**
    * In a Redis Cluster, the check may need a shard that's down or hangs. Operations on the other shards must still work,
    * so they wait for only part of their time, and ignore a failure.
    */
-  async #checkFormat(replica: Replica, deadline: number, isBackground: boolean): Promise<CacheError | undefined> {
-    const { formatCheck, timers, deps } = this.replicas
-    const check = formatCheck.whenChecked(replica)
-    if (replica.slotStrategy.kind !== 'slotted') return check
+  async #checkFormat(server: Server, deadline: number, isBackground: boolean): Promise<CacheError | undefined> {
+    const { formatCheck, timers, deps } = this.servers
+    const check = formatCheck.whenChecked(server)
+    if (server.slotStrategy.kind !== 'slotted') return check
     const now = deps.clock.now()
     const grace = Math.min(MAX_SHARD_GRACE, (deadline - now) / 4)
     await (isBackground ? check : timers.until(now + grace, check, undefined))
@@ -336,26 +336,26 @@ export class Readiness {
   }
 
   #checkInEverywhere(): void {
-    const now = this.replicas.deps.clock.now()
+    const now = this.servers.deps.clock.now()
     if (now < this.#checkInAt) return
     this.#checkInAt = now + CHECK_IN_EVERY
     this.#isLongRunning = true
-    for (const replica of this.replicas.all) if (replica.isUp) this.checkIn(replica)
+    for (const server of this.servers.all) if (server.isUp) this.checkIn(server)
   }
 
   /**
    * Reports an access or configuration error, such as a wrong password, on one of several servers. Operations still
    * succeed on the others, so the user wouldn't otherwise learn that a replica is missing.
    */
-  #reportIfUnusable(replica: Replica, error: CacheError | undefined): void {
+  #reportIfUnusable(server: Server, error: CacheError | undefined): void {
     if (error === undefined) {
-      replica.isUnusable = false
+      server.isUnusable = false
       return
     }
     const isUnusable = error instanceof CacheConfigError || deniesAccess(error)
-    if (!isUnusable || this.replicas.all.length === 1 || replica.isUnusable) return
-    replica.isUnusable = true
-    this.replicas.deps.events.onError(error)
+    if (!isUnusable || this.servers.all.length === 1 || server.isUnusable) return
+    server.isUnusable = true
+    this.servers.deps.events.onError(error)
   }
 }
 

@@ -1,34 +1,34 @@
 /** Determines which servers hold a key and the order in which reads query them. */
 import type { OperationContext } from '../per-server/operation-context.js'
 import type { Quorums } from '../per-server/quorums.js'
-import { preferUp, type Replica } from '../per-server/replica.js'
+import { preferUp, type Server } from '../per-server/server.js'
 import { Placement } from './placement.js'
 
 /** The servers that can hold a key, in preference order. */
 export interface Route {
   /** The replicas of the key, the preferred one first. */
-  readonly owners: readonly Replica[]
+  readonly owners: readonly Server[]
   /** The key's replicas, followed by the other servers, from which `fallbacksOf` chooses. */
-  readonly all: readonly Replica[]
+  readonly all: readonly Server[]
 }
 
 export interface RoutingDependencies {
   readonly quorums: Quorums
-  readonly notes: { names(server: Replica): boolean }
+  readonly notes: { names(server: Server): boolean }
 }
 
-const NONE: readonly Replica[] = []
+const NONE: readonly Server[] = []
 
 export class Routing {
   #placement = new Placement([])
-  #servers: ReadonlyMap<string, Replica> = new Map()
+  #servers: ReadonlyMap<string, Server> = new Map()
   /** Cached routes, indexed by `Placement.choiceFor`, to avoid allocating one per operation. */
   #routes: Route[] = []
 
   constructor(private readonly deps: RoutingDependencies) {}
 
   /** @param servers - Keyed by the IDs that determine placement, which are the same in every client. */
-  place(servers: ReadonlyMap<string, Replica>): void {
+  place(servers: ReadonlyMap<string, Server>): void {
     this.#placement = new Placement([...servers.keys()])
     this.#servers = servers
     this.#routes = []
@@ -45,11 +45,11 @@ export class Routing {
   }
 
   /** Returns the servers to read a key from, those with reliable data first, and among them the fast ones. */
-  readersOf({ owners }: Route, key: string, quorums: Quorums): readonly Replica[] {
+  readersOf({ owners }: Route, key: string, quorums: Quorums): readonly Server[] {
     if (owners.length === 1) return owners
-    for (const replica of owners) {
-      if (this.isPreferred(replica, owners, key, quorums)) continue
-      const rankOf = (each: Replica): number =>
+    for (const server of owners) {
+      if (this.isPreferred(server, owners, key, quorums)) continue
+      const rankOf = (each: Server): number =>
         Number(!this.isPreferred(each, owners, key, quorums)) +
         Number(!this.#isReliable(each, key)) +
         Number(!each.canRead(key))
@@ -59,15 +59,15 @@ export class Routing {
   }
 
   /** Whether the server is reliable, and the read can't reach its quorum with much faster replicas alone. */
-  isPreferred(replica: Replica, owners: readonly Replica[], key: string, { read }: Quorums): boolean {
+  isPreferred(server: Server, owners: readonly Server[], key: string, { read }: Quorums): boolean {
     let faster = 0
-    for (const owner of owners) if (replica.isMuchSlowerThan(owner) && this.#isReliable(owner, key)) faster++
-    return faster < read && this.#isReliable(replica, key)
+    for (const owner of owners) if (server.isMuchSlowerThan(owner) && this.#isReliable(owner, key)) faster++
+    return faster < read && this.#isReliable(server, key)
   }
 
   /** Whether the server can serve the key and isn't known to have missed a change to it from any client. */
-  #isReliable(replica: Replica, key: string): boolean {
-    return replica.canRead(key) && !this.deps.notes.names(replica)
+  #isReliable(server: Server, key: string): boolean {
+    return server.canRead(key) && !this.deps.notes.names(server)
   }
 
   /**
@@ -77,7 +77,7 @@ export class Routing {
    * A replicated key never has any. If a change missed all of its replicas and the writer exited, none of them could
    * confirm the other entries that they share, so the repair would remove those.
    */
-  fallbacksOf({ all, owners }: Route, { isStrict }: Quorums): readonly Replica[] {
+  fallbacksOf({ all, owners }: Route, { isStrict }: Quorums): readonly Server[] {
     if (isStrict || owners.length > 1 || owners[0]!.isAvailable) return NONE
     return preferUp(all.slice(1))
   }
@@ -90,14 +90,14 @@ export class Routing {
    * Clients still disagree while only some of them consider a replica down, or have writes queued for it. An exclusive
    * call therefore never moves on from the first replica (`../replication/writes/one-winner.ts`).
    */
-  coordinatorsOf(route: Route, key: string, { quorums, isExclusive }: OperationContext): Iterable<Replica> {
+  coordinatorsOf(route: Route, key: string, { quorums, isExclusive }: OperationContext): Iterable<Server> {
     if (route.all.length === 1) return route.all
     const { owners } = route
     if (isExclusive) return owners.slice(0, 1)
-    const fallbackServers = (): readonly Replica[] => this.fallbacksOf(route, quorums)
+    const fallbackServers = (): readonly Server[] => this.fallbacksOf(route, quorums)
     // A replica that has only reconnected keeps its place, because other clients still use it. `prepareCoordinator`
     // checks it for a restart.
-    const keepsPlace = (each: Replica): boolean => (each.retryQueue.size === 0 ? each.isUp : each.canRead(key))
+    const keepsPlace = (each: Server): boolean => (each.retryQueue.size === 0 ? each.isUp : each.canRead(key))
     const ordered = [...owners].sort((a, b) => Number(keepsPlace(b)) - Number(keepsPlace(a)))
     return {
       *[Symbol.iterator]() {

@@ -8,7 +8,7 @@ import type { CommandResult, SendOptions } from '../transport/transport.js'
 import type { KeyLayout } from './key-layout.js'
 
 /** The part of a `RemoteServer` that is used here. */
-interface Server {
+interface ReadableServer {
   readonly id: string
   readonly slotStrategy: KeyLayout
   readonly probeDeadline: number
@@ -18,7 +18,7 @@ interface Server {
 export class InternalKeyReader {
   #batch: { readonly keys: Set<string>; readonly answers: Promise<Map<string, Promise<CommandResult>>> } | undefined
 
-  constructor(private readonly server: Server) {}
+  constructor(private readonly server: ReadableServer) {}
 
   /**
    * Reads a key like GET, without keeping the process alive. Never rejects. Call it only after the server's first

@@ -6,7 +6,7 @@ import type { KeySpace } from '../format/keys.js'
 import { INVALIDATION_TTL } from '../format/marker.js'
 import { NO_MARKERS, Opcode } from '../format/script-arguments.js'
 import type { Version } from '../format/version.js'
-import type { ClusterClock } from './clock/cluster-clock.js'
+import type { SharedClock } from './clock/shared-clock.js'
 import type { KeyLayout } from './key-layout.js'
 import type { Write } from './write.js'
 
@@ -17,7 +17,7 @@ import type { Write } from './write.js'
  *   them was invalidated during the load.
  */
 export function buildRecordWrite(
-  { slotStrategy, time }: { readonly slotStrategy: KeyLayout; readonly time: ClusterClock },
+  { slotStrategy, time }: { readonly slotStrategy: KeyLayout; readonly time: SharedClock },
   space: KeySpace,
   key: string,
   entry: StoredEntry,

@@ -13,7 +13,7 @@ import type { MissedWrite } from './health/retry-queue.js'
 import type { RemoteServer } from './remote-server.js'
 import type { Write } from './write.js'
 
-export type Server = RemoteServer & {
+export type WritableServer = RemoteServer & {
   readonly isReplicated: boolean
   store(make: () => Write): ReturnType<MissedWrite['send']>
 }
@@ -30,7 +30,7 @@ export function isRefusal(error: CacheError): boolean {
 export class RefusedRemovals {
   readonly #removals = new Map<string, Removal>()
 
-  constructor(private readonly server: Server) {}
+  constructor(private readonly server: WritableServer) {}
 
   get isEmpty(): boolean {
     return this.#removals.size === 0

@@ -10,7 +10,7 @@ import { LONG_AGO } from '@mtaio/core/engine'
 import { INVALIDATION_TTL } from '../format/marker.js'
 import { fallbackFlagKey } from '../format/note.js'
 import { sendInBackground } from '../per-server/commands/send-in-background.js'
-import type { Replica } from '../per-server/replica.js'
+import type { Server } from '../per-server/server.js'
 import type { Write } from '../per-server/write.js'
 import type { NotePoller } from './missed-write-notes/note-poller.js'
 
@@ -21,7 +21,7 @@ const RENEW_EVERY = 1000
 
 export class FallbackServers {
   /** When each fallback server's flag key was last renewed, in ms on the monotonic clock. */
-  readonly #announcedAt = new WeakMap<Replica, number>()
+  readonly #announcedAt = new WeakMap<Server, number>()
 
   constructor(private readonly notes: NotePoller) {}
 
@@ -29,7 +29,7 @@ export class FallbackServers {
    * Flags the server as a fallback and returns the write with a capped TTL. The caller must send the write to that
    * server next.
    */
-  prepare(server: Replica, write: Write): Write {
+  prepare(server: Server, write: Write): Write {
     const { clock, root } = server.deps
     if (clock.now() - (this.#announcedAt.get(server) ?? LONG_AGO) >= RENEW_EVERY) {
       this.#announcedAt.set(server, clock.now())

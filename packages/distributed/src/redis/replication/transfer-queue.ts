@@ -6,7 +6,7 @@ import { CacheError } from '@mtaio/exceptions'
 import { type MeasuredServers, splitForCopying } from '../operations/scans/slices.js'
 import { MAX_KEYS } from '../per-server/commands/batcher.js'
 import { MAX_MISSED_WRITES } from '../per-server/health/retry-queue.js'
-import type { Replica } from '../per-server/replica.js'
+import type { Server } from '../per-server/server.js'
 import { isOutOfSpace, isTransient } from '../transport/errors.js'
 
 /** A repair that needs to read the key's value. It's deferred so that transfers can be batched by size. */
@@ -23,13 +23,13 @@ const MAX_ATTEMPTS = 3
 
 export class TransferQueue {
   /** The waiting transfers by source and key. The source is a fallback server, or `undefined` for the key's replicas. */
-  readonly #waiting = new Map<Replica | undefined, Map<string, Transfer>>()
+  readonly #waiting = new Map<Server | undefined, Map<string, Transfer>>()
   /** The servers that transfers have been queued for since the queue was last empty. */
-  readonly #targets = new Set<Replica>()
+  readonly #targets = new Set<Server>()
   #dropped = 0
   #onFinished: (() => void) | undefined
 
-  constructor(private readonly replicas: MeasuredServers & { readonly isClosed: boolean }) {}
+  constructor(private readonly servers: MeasuredServers & { readonly isClosed: boolean }) {}
 
   get isEmpty(): boolean {
     return this.#waiting.size === 0
@@ -44,7 +44,7 @@ export class TransferQueue {
    * Queues a transfer, replacing any that's waiting for the same key and source. It's dropped if the queue is
    * full or it keeps failing, which leaves the entry to read repair.
    */
-  add(transfer: Transfer, target: Replica, source?: Replica): void {
+  add(transfer: Transfer, target: Server, source?: Server): void {
     this.#targets.add(target)
     const waiting = this.#waiting.get(source)
     if (waiting === undefined) void this.#drain(new Map([[transfer.key, transfer]]), source)
@@ -64,22 +64,22 @@ export class TransferQueue {
   }
 
   get #canCopy(): boolean {
-    const reachable = this.replicas.all.filter(({ isUp }) => isUp)
+    const reachable = this.servers.all.filter(({ isUp }) => isUp)
     return reachable.length > 1 && reachable.some((server) => this.#targets.has(server))
   }
 
-  async #drain(waiting: Map<string, Transfer>, source: Replica | undefined): Promise<void> {
-    const { replicas } = this
+  async #drain(waiting: Map<string, Transfer>, source: Server | undefined): Promise<void> {
+    const { servers } = this
     this.#waiting.set(source, waiting)
-    while (waiting.size > 0 && !replicas.isClosed) {
+    while (waiting.size > 0 && !servers.isClosed) {
       const page: Transfer[] = []
       for (const transfer of waiting.values()) {
         waiting.delete(transfer.key)
         if (page.push(transfer) === MAX_KEYS) break
       }
-      for (const slice of await splitForCopying(replicas, page, source)) {
+      for (const slice of await splitForCopying(servers, page, source)) {
         let left = slice
-        for (let attempt = 0; attempt < MAX_ATTEMPTS && left.length > 0 && !replicas.isClosed; attempt++) {
+        for (let attempt = 0; attempt < MAX_ATTEMPTS && left.length > 0 && !servers.isClosed; attempt++) {
           const outcomes = await Promise.all(left.map((transfer) => transfer.run().catch((error: unknown) => error)))
           left = left.filter((_, i) => isTransient(outcomes[i]))
           this.#dropped += outcomes.filter((outcome) => outcome instanceof Error && !isTransient(outcome)).length

@@ -3,16 +3,16 @@
  * check.
  */
 
-import type { ReplicaSet } from '../operations/replica-set.js'
+import type { ServerSet } from '../operations/server-set.js'
 import type { SlotStrategyChoice } from '../per-server/slot-strategy.js'
 import { convertMovedData } from './moves/convert.js'
 import { SlottedStrategy } from './slotted-strategy.js'
 import { UnslottedStrategy } from './unslotted-strategy.js'
 
-export function chooseSlotStrategy(replicas: ReplicaSet): SlotStrategyChoice {
-  const { transport } = replicas.deps
-  const single = new UnslottedStrategy(replicas)
-  const slotted = new SlottedStrategy(replicas)
+export function chooseSlotStrategy(servers: ServerSet): SlotStrategyChoice {
+  const { transport } = servers.deps
+  const single = new UnslottedStrategy(servers)
+  const slotted = new SlottedStrategy(servers)
   return {
     // This is a getter because the transport only detects hash slots once a server has replied.
     get current() {
@@ -21,8 +21,8 @@ export function chooseSlotStrategy(replicas: ReplicaSet): SlotStrategyChoice {
     convertMovedData(serverId, options) {
       const [from, to] = transport.isSlotted ? [single, slotted] : [slotted, single]
       // The address may have turned out to be one of several that lead to the same cluster or master.
-      const server = replicas.byId(serverId) ?? replicas.all[0]!
-      return convertMovedData({ replicas, server, from, to, ...options })
+      const server = servers.byId(serverId) ?? servers.all[0]!
+      return convertMovedData({ servers, server, from, to, ...options })
     },
   }
 }

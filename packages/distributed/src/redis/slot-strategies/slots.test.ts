@@ -6,18 +6,18 @@ import { SLOT_COUNT } from '../format/slot.js'
 import { Slots } from './slots.js'
 
 it('queued clears wait only once per outage for a shard that keeps rejecting the login', async () => {
-  const { replicas } = new ScriptedNodes(['a'])
-  const pause = vi.spyOn(replicas.timers, 'pause').mockResolvedValue()
+  const { servers } = new ScriptedNodes(['a'])
+  const pause = vi.spyOn(servers.timers, 'pause').mockResolvedValue()
   const error = new CacheConnectionError('rejected', { code: 'WRONGPASS' })
-  vi.spyOn(replicas.all[0]!, 'request').mockResolvedValue({ error, mayHaveRun: false })
-  const slots = new Slots(replicas)
-  const retryClear = () => slots.toClearAfterOutage(new KeySpace('mtaio'), replicas.call())
+  vi.spyOn(servers.all[0]!, 'request').mockResolvedValue({ error, mayHaveRun: false })
+  const slots = new Slots(servers)
+  const retryClear = () => slots.toClearAfterOutage(new KeySpace('mtaio'), servers.call())
 
   for (const outages of [1, 2]) {
     for (let clears = 0; clears < 5; clears++) expect(await retryClear()).toHaveLength(SLOT_COUNT)
     expect(pause).toHaveBeenCalledTimes(outages)
 
     // The shard gets the password, so the remaining slots are cleared without another scan.
-    expect(await slots.sendToEach(new Set([0]), replicas.call(), async () => undefined)).toBeUndefined()
+    expect(await slots.sendToEach(new Set([0]), servers.call(), async () => undefined)).toBeUndefined()
   }
 })

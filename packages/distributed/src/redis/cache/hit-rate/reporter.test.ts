@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { ReplicaSet } from '../../operations/replica-set.js'
+import type { ServerSet } from '../../operations/server-set.js'
 import { HitReporter, MIN_READS, REPORT_INTERVAL, SLOW_INTERVAL } from './reporter.js'
 import { decodeReports, encodeReports, MAX_REPORTS, REPORT_LIFE } from './reports.js'
 
@@ -13,7 +13,7 @@ function setUp(stored: string | null = null, random = () => 0) {
     if (command[0] === 'SET') server.stored = command[2]!
     onReply(server.stored)
   }
-  const replicas = {
+  const servers = {
     deps: { transport: { send }, root: 'shop', random },
     time: { writer: 7, now: () => now },
     all: [
@@ -22,7 +22,7 @@ function setUp(stored: string | null = null, random = () => 0) {
     ],
   }
   const namespaces = [{ hits: 0, misses: 0 }]
-  const reporter = new HitReporter(replicas as unknown as ReplicaSet, () => namespaces)
+  const reporter = new HitReporter(servers as unknown as ServerSet, () => namespaces)
   const callAfter = async (ms: number) => {
     now += ms
     reporter.onCall(now)

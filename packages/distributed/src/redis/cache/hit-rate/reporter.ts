@@ -3,7 +3,7 @@
  * idle client sends nothing.
  */
 import { LONG_AGO } from '@mtaio/core/engine'
-import type { ReplicaSet } from '../../operations/replica-set.js'
+import type { ServerSet } from '../../operations/server-set.js'
 import { isTransient } from '../../transport/errors.js'
 import { textOf } from '../../transport/protocol/reply.js'
 import { request } from '../../transport/transport.js'
@@ -40,7 +40,7 @@ export class HitReporter {
 
   /** @param countsOf - returns the counters of all namespaces */
   constructor(
-    private readonly replicas: ReplicaSet,
+    private readonly servers: ServerSet,
     private readonly countsOf: () => Iterable<Counts>,
   ) {}
 
@@ -56,14 +56,14 @@ export class HitReporter {
   #reportIfWorthIt(now: number): void {
     // Add jitter, because if two clients always reported at the same moment, one would keep overwriting the other's
     // report.
-    this.#dueAt = now + REPORT_INTERVAL + JITTER * this.replicas.deps.random()
+    this.#dueAt = now + REPORT_INTERVAL + JITTER * this.servers.deps.random()
     this.#gather()
     const { since, hits, misses } = this.#open
     const duration = now - since
     if (hits + misses > 0 && hits + misses < MIN_READS && duration < SLOW_INTERVAL) return
     this.#open = { since: now, hits: 0, misses: 0 }
     if (hits + misses === 0 || duration > MAX_DURATION) return
-    const { time } = this.replicas
+    const { time } = this.servers
     void this.#send({ client: time.writer, at: time.now(), duration, hits, misses }).then((isAccepted) => {
       if (!isAccepted) this.#dueAt = now + SLOW_INTERVAL
     })
@@ -84,8 +84,8 @@ export class HitReporter {
    * Resolves to `false` if the next report is likely to be rejected too.
    */
   async #send(report: HitReport): Promise<boolean> {
-    const { transport, root } = this.replicas.deps
-    const server = this.replicas.all.find(({ isUp }) => isUp)
+    const { transport, root } = this.servers.deps
+    const server = this.servers.all.find(({ isUp }) => isUp)
     if (server === undefined) return true
     const key = reportsKeyOf(root)
     const options = { deadline: server.probeDeadline, background: true }

@@ -6,7 +6,7 @@ import { checkSharedOptions } from '../../../shared-cache/options.js'
 import { createRootDependencies, SharedCacheImpl } from '../../../shared-cache/shared-cache-impl.js'
 import { chooseSlotStrategy } from '../../slot-strategies/choose-strategy.js'
 import { textOf } from '../../transport/protocol/reply.js'
-import { ReplicatedServers } from '../replicated-servers.js'
+import { RedisServers } from '../redis-servers.js'
 import { HitReporter, MIN_READS, REPORT_INTERVAL } from './reporter.js'
 import { ReportingStore } from './reporting-store.js'
 import { decodeReports, reportsKeyOf } from './reports.js'
@@ -15,7 +15,7 @@ import { decodeReports, reportsKeyOf } from './reports.js'
 function openReportingCache(testbed: Testbed, nearCache: boolean) {
   const { set, process } = testbed.client('reporting')
   const options = checkSharedOptions({ nearCache, clock: process.clock })
-  const servers = new ReplicatedServers(set.deps, chooseSlotStrategy)
+  const servers = new RedisServers(set.deps, chooseSlotStrategy)
   const store: ReportingStore = new ReportingStore(servers, new HitReporter(servers, () => [root.reporter.counts]))
   const root = createRootDependencies({ kind: 'DistributedCache', store, options })
   return new SharedCacheImpl(root)

@@ -1,4 +1,4 @@
-/** Lets one replica decide a single key's conditional write, and then copies the record to the others. */
+/** Lets one server decide a single key's conditional write, and then copies the record to any other replicas. */
 
 import type { KeySpace } from '../../format/keys.js'
 import { Flag } from '../../format/script-arguments.js'
@@ -12,7 +12,7 @@ import { confirmMiss, explainFailure, needsOneWinner } from '../../replication/w
 import type { CompareAndSetRequest } from '../../servers/requests.js'
 import { placementKey } from '../placement.js'
 import { readAllReplicas } from '../reads/all-replicas.js'
-import type { ReplicaSet } from '../replica-set.js'
+import type { ServerSet } from '../server-set.js'
 import { applyOnCoordinator, type Conflicts } from '../writes/conditional-write.js'
 import { isStillLive, MAX_RENEWALS_PASSED } from './false-conflicts.js'
 
@@ -23,75 +23,75 @@ interface EntryWrite extends Write {
 }
 
 export async function compareAndSet(
-  replicas: ReplicaSet,
+  servers: ServerSet,
   { space, name, found, isCounter, ignoresRenewals, make }: CompareAndSetRequest,
   call: OperationContext,
 ): Promise<boolean> {
-  if (needsOneWinner(replicas, call)) confirmMiss(replicas, name, found)
+  if (needsOneWinner(servers, call)) confirmMiss(servers, name, found)
   let expected = found.version
   let mayLackRecord = false
   for (let passed = 0; ; passed++) {
     const write = { ...make(expected), name, isCounter }
     if (mayLackRecord) write.flags = (write.flags ?? 0) & ~Flag.NEEDS_RECORD
-    const conflict = await writeIfUnchanged(replicas, space, write, call)
+    const conflict = await writeIfUnchanged(servers, space, write, call)
     if (conflict === undefined) return true
-    if ('version' in conflict) replicas.time.observe(conflict.version)
+    if ('version' in conflict) servers.time.observe(conflict.version)
     if (conflict.kind !== 'newer' && conflict.kind !== 'missing') return false
     const isRenewed = conflict.kind === 'newer' && isWithinRenewals(conflict.version, found.version)
     const mayPass = ignoresRenewals && passed < MAX_RENEWALS_PASSED && isRenewed
-    if (!mayPass && replicas.all.length === 1) return false
+    if (!mayPass && servers.all.length === 1) return false
     // The replica that rejected the write may have another record than the one that was read. `readAllReplicas` brings
     // the replicas in line.
-    const later = await readAllReplicas(replicas, space, name, call)
+    const later = await readAllReplicas(servers, space, name, call)
     if (mayPass && later.isRenewalOf(found)) expected = later.version
-    else if (conflict.kind === 'missing' && isStillLive(replicas, later, expected)) mayLackRecord = true
+    else if (conflict.kind === 'missing' && isStillLive(servers, later, expected)) mayLackRecord = true
     else return false
   }
 }
 
 /** Returns the conflict, or `undefined` if the write was applied. Its kind is `'done'` if the commit lock stayed busy. */
 async function writeIfUnchanged(
-  replicas: ReplicaSet,
+  servers: ServerSet,
   space: KeySpace,
   write: EntryWrite,
   call: OperationContext,
 ): Promise<WriteOutcome | undefined> {
-  if (!needsOneWinner(replicas, call)) return (await writeWithoutLock(replicas, space, write, call))?.[0]
+  if (!needsOneWinner(servers, call)) return (await writeWithoutLock(servers, space, write, call))?.[0]
   const lock = lockFor(space, write)
-  const writing = canLockMajority(replicas, lock, call)
-    ? writeWithLock(replicas, space, write, lock, call)
-    : writeWithoutLock(replicas, space, write, call)
+  const writing = canLockMajority(servers, lock, call)
+    ? writeWithLock(servers, space, write, lock, call)
+    : writeWithoutLock(servers, space, write, call)
   try {
     return (await writing)?.[0]
   } catch (error) {
-    throw explainFailure(replicas, write.name, error)
+    throw explainFailure(servers, write.name, error)
   }
 }
 
 async function writeWithoutLock(
-  replicas: ReplicaSet,
+  servers: ServerSet,
   space: KeySpace,
   write: EntryWrite,
   call: OperationContext,
 ): Promise<Conflicts> {
-  const conflicts = await applyOnCoordinator(replicas, { place: write.name, writes: [write] }, call)
-  if (conflicts === undefined) await replicateFromCoordinator(replicas, space, write.name, write, call)
+  const conflicts = await applyOnCoordinator(servers, { place: write.name, writes: [write] }, call)
+  if (conflicts === undefined) await replicateFromCoordinator(servers, space, write.name, write, call)
   return conflicts
 }
 
 function writeWithLock(
-  replicas: ReplicaSet,
+  servers: ServerSet,
   space: KeySpace,
   write: EntryWrite,
   lock: LockRequest,
   call: OperationContext,
 ): Promise<Conflicts> {
   const request = { place: write.name, writes: [write] }
-  return runExclusively(replicas, lock, call, async (coordinators) => {
+  return runExclusively(servers, lock, call, async (coordinators) => {
     const conflicts = write.isCounter
-      ? await applyOnCoordinator(replicas, request, call)
-      : await applyOnCoordinator(replicas, { ...request, coordinators }, { ...call, isExclusive: false })
-    if (conflicts === undefined) await replicateToMajority(replicas, space, [write], call)
+      ? await applyOnCoordinator(servers, request, call)
+      : await applyOnCoordinator(servers, { ...request, coordinators }, { ...call, isExclusive: false })
+    if (conflicts === undefined) await replicateToMajority(servers, space, [write], call)
     return conflicts
   })
 }

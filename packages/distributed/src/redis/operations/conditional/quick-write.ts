@@ -3,9 +3,9 @@
 import type { KeySpace } from '../../format/keys.js'
 import type { Applied } from '../../per-server/write.js'
 import type { QuickWrite } from '../../servers/requests.js'
-import type { ReplicaSet } from '../replica-set.js'
+import type { ServerSet } from '../server-set.js'
 
-export function quickWriteOf({ all, slotStrategy }: ReplicaSet, space: KeySpace, key: string): QuickWrite | undefined {
+export function quickWriteOf({ all, slotStrategy }: ServerSet, space: KeySpace, key: string): QuickWrite | undefined {
   const server = all[0]!
   // A replica that missed a write would accept the condition.
   if (all.length > 1 || !server.isUp) return undefined

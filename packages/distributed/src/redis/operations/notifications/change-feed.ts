@@ -3,49 +3,47 @@
 import { LONG_AGO } from '@mtaio/core/engine'
 import type { ChangeFeed, ChangeListener } from '../../../store/cache-store.js'
 import { parseKey } from '../../format/keys.js'
-import type { Replica } from '../../per-server/replica.js'
-import type { ReplicaSet } from '../replica-set.js'
+import type { Server } from '../../per-server/server.js'
+import type { ServerSet } from '../server-set.js'
 import { Subscription, type SubscriptionEvents } from './subscription.js'
 
 export class RedisFeed implements ChangeFeed, SubscriptionEvents {
-  #subscriptions: ReadonlyMap<Replica, Subscription> = new Map()
+  #subscriptions: ReadonlyMap<Server, Subscription> = new Map()
 
   constructor(
-    private readonly replicas: ReplicaSet,
+    private readonly servers: ServerSet,
     private readonly listener: ChangeListener,
   ) {
-    replicas.notes.listeners.add(this.#onNotes)
+    servers.notes.listeners.add(this.#onNotes)
   }
 
   /** Verifies all subscriptions. It first adds and closes subscriptions if servers were added or removed. */
   async verify(isRoutine = false): Promise<Error | undefined> {
-    const { replicas } = this
-    const servers = replicas.all
+    const { servers } = this
+    const { all } = servers
     // Poll for other clients' reports that a server has missed writes, and for the server list. Calls to the store
     // normally trigger this poll, but there are none while the near cache serves every read.
-    if (replicas.readiness.isReady) replicas.lists.refresh()
+    if (servers.readiness.isReady) servers.lists.refresh()
     const before = this.#subscriptions
-    this.#subscriptions = new Map(
-      servers.map((each) => [each, before.get(each) ?? new Subscription(replicas, each, this)]),
-    )
-    for (const [replica, subscription] of before) if (!this.#subscriptions.has(replica)) subscription.close()
+    this.#subscriptions = new Map(all.map((each) => [each, before.get(each) ?? new Subscription(servers, each, this)]))
+    for (const [server, subscription] of before) if (!this.#subscriptions.has(server)) subscription.close()
     const subscriptions = [...this.#subscriptions.values()]
     const verified = subscriptions.map((subscription) => subscription.verify(isRoutine))
     // Servers that are down are not waited for.
-    await Promise.all(verified.filter((_, i) => servers[i]!.isUp))
+    await Promise.all(verified.filter((_, i) => all[i]!.isUp))
     return subscriptions.find(({ refusal }) => refusal !== undefined)?.refusal
   }
 
   close(): void {
-    this.replicas.notes.listeners.delete(this.#onNotes)
+    this.servers.notes.listeners.delete(this.#onNotes)
     for (const subscription of this.#subscriptions.values()) subscription.close()
   }
 
   onVerified(isGap: boolean): void {
     // The near cache is only as current as the subscription that's furthest behind. Ignore servers that are down,
     // because they aren't being read.
-    const read = this.replicas.all.filter(({ isUp }) => isUp)
-    const until = Math.min(...read.map((replica) => this.#subscriptions.get(replica)?.completeUntil ?? LONG_AGO))
+    const read = this.servers.all.filter(({ isUp }) => isUp)
+    const until = Math.min(...read.map((server) => this.#subscriptions.get(server)?.completeUntil ?? LONG_AGO))
     this.listener.onVerified(Number.isFinite(until) ? until : LONG_AGO, isGap)
   }
 
@@ -68,7 +66,7 @@ export class RedisFeed implements ChangeFeed, SubscriptionEvents {
 
   #changed(key: string): void {
     const { listener } = this
-    const { root } = this.replicas.deps
+    const { root } = this.servers.deps
     const parsed = parseKey(root, key)
     if (parsed?.kind === 'entry') listener.onKey(parsed.path, parsed.name)
     else if (parsed?.kind === 'clear') listener.onClear(parsed.path)

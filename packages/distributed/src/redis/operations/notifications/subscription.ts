@@ -12,11 +12,11 @@ import { MAX_STALENESS } from '../../../store/cache-store.js'
 import { channelOf, listenersKeyOf } from '../../format/keys.js'
 import { NOTICE } from '../../per-server/change-publisher.js'
 import { UNCERTAINTY } from '../../per-server/fence.js'
-import type { Replica } from '../../per-server/replica.js'
+import type { Server } from '../../per-server/server.js'
 import { isSetupError } from '../../transport/errors.js'
 import { type Command, type Reply, textOf } from '../../transport/protocol/reply.js'
 import type { PushConnection, SendOptions } from '../../transport/transport.js'
-import type { ReplicaSet } from '../replica-set.js'
+import type { ServerSet } from '../server-set.js'
 
 /** How long to wait before retrying a server that rejected both client tracking and pub/sub, in ms. */
 const RETRY_AFTER_REFUSAL = 10_000
@@ -80,8 +80,8 @@ export class Subscription {
   #listeners = { value: '', noticedAt: LONG_AGO }
 
   constructor(
-    private readonly replicas: ReplicaSet,
-    private readonly server: Replica,
+    private readonly servers: ServerSet,
+    private readonly server: Server,
     private readonly events: SubscriptionEvents,
   ) {}
 
@@ -91,20 +91,20 @@ export class Subscription {
    */
   async verify(isRoutine: boolean): Promise<void> {
     const wasTracking = this.#trackingRefusal === undefined
-    if (isRoutine && !wasTracking && this.completeUntil - this.replicas.time.clock.now() > CHECK_MARGIN) return
+    if (isRoutine && !wasTracking && this.completeUntil - this.servers.time.clock.now() > CHECK_MARGIN) return
     await this.#check()
     if (wasTracking && this.#trackingRefusal !== undefined) await this.#check()
   }
 
   async #check(): Promise<void> {
-    const { clock } = this.replicas.time
+    const { clock } = this.servers.time
     const sentAt = clock.now()
     if (sentAt < this.#retryAt) return
     let connection = this.#connection
     try {
       const isNew = connection === undefined
       connection ??= this.#open()
-      const options = { deadline: this.replicas.deps.clock.now() + MAX_STALENESS, background: true }
+      const options = { deadline: this.servers.deps.clock.now() + MAX_STALENESS, background: true }
       const ask = (command: Command): Promise<Reply> =>
         new Promise((onReply, onError) => connection!.send(command, options, { onReply, onError }))
       const answers = Promise.all([...(isNew ? this.#subscribe(ask) : []), ask(['PING'])])
@@ -117,7 +117,7 @@ export class Subscription {
       if (this.#connection !== connection) return
       const left = this.#listeners.noticedAt - sentAt
       if (left <= 0) return this.#verified(sentAt)
-      await new Promise<void>((resolve) => void this.replicas.deps.clock.setTimer(resolve, left))
+      await new Promise<void>((resolve) => void this.servers.deps.clock.setTimer(resolve, left))
       if (this.#connection === connection) await this.#check()
     } catch (error) {
       this.#lost(connection, error as CacheError)
@@ -131,7 +131,7 @@ export class Subscription {
   }
 
   #subscribe(ask: (command: Command) => Promise<Reply>): Promise<unknown>[] {
-    const { root } = this.replicas.deps
+    const { root } = this.servers.deps
     if (this.#trackingRefusal !== undefined) return [ask(['SUBSCRIBE', channelOf(root)])]
     return [
       ask(['HELLO', '3']),
@@ -144,8 +144,8 @@ export class Subscription {
   }
 
   #open(): PushConnection {
-    this.#openedAt = this.replicas.time.clock.now()
-    const connection = this.replicas.deps.transport.openPushes(this.server.id, {
+    this.#openedAt = this.servers.time.clock.now()
+    const connection = this.servers.deps.transport.openPushes(this.server.id, {
       onPush: (push) => this.#received(push),
       onClosed: (error) => this.#lost(connection, error),
     })
@@ -166,12 +166,12 @@ export class Subscription {
    * @throws CacheError
    */
   async #tellWriters(options: SendOptions): Promise<void> {
-    const { replicas } = this
-    const { time } = replicas
+    const { servers } = this
+    const { time } = servers
     // Only the first check waits for the servers' time and record format. Doing so every time would make an idle client
     // poll for both.
     if (this.completeUntil === LONG_AGO) {
-      await replicas.readiness.wait({ ...replicas.call(), deadline: options.deadline, maxWaitWhileDown: 0 })
+      await servers.readiness.wait({ ...servers.call(), deadline: options.deadline, maxWaitWhileDown: 0 })
     }
     const value = await this.#keepListenersKey(options)
     if (value === this.#listeners.value) return
@@ -183,7 +183,7 @@ export class Subscription {
   /** Creates or renews the key that asks writers to publish, if needed, and returns its value. @throws CacheError */
   async #keepListenersKey(options: SendOptions): Promise<string> {
     const { server } = this
-    const { time, deps } = this.replicas
+    const { time, deps } = this.servers
     const key = listenersKeyOf(deps.root)
     const now = time.clock.now()
     if (now < this.#renewAt) {
@@ -223,10 +223,10 @@ export class Subscription {
     const tracking = this.#trackingRefusal
     this.#trackingRefusal = tracking === undefined ? error : undefined
     if (tracking === undefined) return
-    this.#retryAt = this.replicas.time.clock.now() + RETRY_AFTER_REFUSAL
+    this.#retryAt = this.servers.time.clock.now() + RETRY_AFTER_REFUSAL
     this.#listeners = { value: '', noticedAt: LONG_AGO }
     const isFirst = this.refusal === undefined
-    this.refusal = refusalOf(this.server.id, this.replicas.deps.root, tracking, error)
+    this.refusal = refusalOf(this.server.id, this.servers.deps.root, tracking, error)
     if (isFirst) this.events.onRefused(this.refusal)
   }
 }

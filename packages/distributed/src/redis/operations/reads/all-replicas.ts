@@ -2,22 +2,22 @@
 import type { KeySpace } from '../../format/keys.js'
 import type { OperationContext } from '../../per-server/operation-context.js'
 import type { RedisLookup } from '../../per-server/redis-lookup.js'
-import type { ReplicaSet } from '../replica-set.js'
+import type { ServerSet } from '../server-set.js'
 import { readRecord } from './read-record.js'
 
 /** Reads a key from all its replicas, which triggers read repair on any that are behind. */
 export function readAllReplicas(
-  replicas: ReplicaSet,
+  servers: ServerSet,
   space: KeySpace,
   name: string,
   call: OperationContext,
   skipsRepair = false,
 ): Promise<RedisLookup> {
-  return readRecord(replicas, { space, name, key: space.keyOf(name), skipsRepair }, askingAll(call))
+  return readRecord(servers, { space, name, key: space.keyOf(name), skipsRepair }, askingAll(call))
 }
 
-export function startReadRepair(replicas: ReplicaSet, space: KeySpace, name: string): void {
-  readAllReplicas(replicas, space, name, replicas.backgroundCall()).catch(() => undefined)
+export function startReadRepair(servers: ServerSet, space: KeySpace, name: string): void {
+  readAllReplicas(servers, space, name, servers.backgroundCall()).catch(() => undefined)
 }
 
 /** Returns a context whose reads ask all of a key's replicas, but don't fail if some are down. */

@@ -17,8 +17,8 @@ import { decodeRecordOrGap, FORMAT_1, isOldEnvelope } from '../../format/old-dat
 import { findLostMarker, hasRead, hasSameVersion, type RecordStatus } from '../../format/record-status.js'
 import { copyVersion, NO_VERSION, type Version } from '../../format/version.js'
 import type { Fetched } from '../../per-server/commands/fetch.js'
-import { RedisLookup, ReplicaResponse } from '../../per-server/redis-lookup.js'
-import type { Replica } from '../../per-server/replica.js'
+import { RedisLookup, ServerResponse } from '../../per-server/redis-lookup.js'
+import type { Server } from '../../per-server/server.js'
 import { allServersFailedError } from '../failures.js'
 import { needsMigrationError } from '../format-check.js'
 import type { ReadAttempt, ReadChange } from './read-attempt.js'
@@ -43,18 +43,18 @@ interface JudgingAttempt<OwnStep> extends ReadAttempt {
   judge(record: StoredRecord, markers: readonly string[], now: number, isFinal: boolean): Verdict | OwnStep
 }
 
-export function responseOf(server: Replica, fetched: Fetched): ReplicaResponse<Replica> {
+export function responseOf(server: Server, fetched: Fetched): ServerResponse<Server> {
   const record = fetched.bytes !== null && hasVersion(fetched.bytes) ? fetched.bytes : undefined
-  return new ReplicaResponse(server, fetched, record)
+  return new ServerResponse(server, fetched, record)
 }
 
 /** Evaluates responses of which none has a record. */
 export function evaluateAbsence(read: ReadAttempt): RedisLookup {
-  const { replicas, request, responses } = read
+  const { servers, request, responses } = read
   const foreign = responses.find(({ fetched }) => fetched.bytes !== null)
   if (foreign !== undefined)
     return unreadable(read, NO_VERSION, invalidRecordError(foreign.fetched.bytes!, request.key, foreign.server.id))
-  return new RedisLookup('absent', NO_VERSION, undefined, responses, replicas.time.now())
+  return new RedisLookup('absent', NO_VERSION, undefined, responses, servers.time.now())
 }
 
 /**
@@ -64,7 +64,7 @@ export function evaluateAbsence(read: ReadAttempt): RedisLookup {
  */
 export function evaluateRecord<OwnStep extends { kind: string }>(
   read: JudgingAttempt<OwnStep>,
-  newest: ReplicaResponse,
+  newest: ServerResponse,
   isFinal = true,
 ): RedisLookup | NextStep | OwnStep {
   const { key } = read.request
@@ -80,7 +80,7 @@ export function evaluateRecord<OwnStep extends { kind: string }>(
     return unreadable(read, copyVersion(bytes, VERSION_AT), error as CacheSerializationError)
   }
   if (record === undefined) return withLongerHeader(read)
-  read.replicas.time.observe(record.version)
+  read.servers.time.observe(record.version)
   return validate(read, record, isFinal)
 }
 
@@ -91,22 +91,22 @@ function withLongerHeader({ headerBytes }: ReadAttempt): NextStep {
 /** Rejects a record in format 1, which only `mtaio migrate` can read. */
 function checkOldFormat(
   read: ReadAttempt,
-  { record, server }: ReplicaResponse,
+  { record, server }: ServerResponse,
   isTruncated: boolean,
 ): NextStep | undefined {
   if (record![0] !== FORMAT_1) return undefined
   // Another program's value may start with the same byte, and only the whole value's checksum tells them apart.
   if (isTruncated) return withLongerHeader(read)
   if (!isOldEnvelope(record!, read.request.key)) return undefined
-  return { kind: 'reject', error: needsMigrationError(read.replicas.deps.root, server.id, read.request.name) }
+  return { kind: 'reject', error: needsMigrationError(read.servers.deps.root, server.id, read.request.name) }
 }
 
 function unreadable(
-  { replicas, responses }: ReadAttempt,
+  { servers, responses }: ReadAttempt,
   version: Version,
   error: CacheSerializationError,
 ): RedisLookup {
-  const found = new RedisLookup('unreadable', version, undefined, responses, replicas.time.now())
+  const found = new RedisLookup('unreadable', version, undefined, responses, servers.time.now())
   found.error = error
   return found
 }
@@ -116,11 +116,11 @@ function validate<OwnStep extends { kind: string }>(
   record: StoredRecord,
   isFinal: boolean,
 ): RedisLookup | NextStep | OwnStep {
-  const { replicas, request, responses } = read
-  const markers = record.isTombstone ? NO_TAGS : replicas.stampingKeys(request.space, request.key, record)
+  const { servers, request, responses } = read
+  const markers = record.isTombstone ? NO_TAGS : servers.stampingKeys(request.space, request.key, record)
   for (const response of responses)
     if (isIncomplete(response, record, markers)) return { kind: 'fetch-markers', record, markers }
-  const now = replicas.time.now()
+  const now = servers.time.now()
   const verdict = read.judge(record, markers, now, isFinal)
   if ('kind' in verdict) return verdict
   const { state } = verdict
@@ -138,21 +138,21 @@ function validate<OwnStep extends { kind: string }>(
  * Whether validating the record takes another read from this server. Either a marker wasn't fetched, or it was fetched
  * separately from the record, possibly just before a concurrent write created it.
  */
-export function isIncomplete(response: ReplicaResponse, record: StoredRecord, markers: readonly string[]): boolean {
+export function isIncomplete(response: ServerResponse, record: StoredRecord, markers: readonly string[]): boolean {
   if (response.fetched.failure !== undefined) return false
   if (!hasRead(response, markers)) return true
   if (response.fetched.isAtomic || response.hasSecondStep || !hasSameVersion(response, record)) return false
   return findLostMarker(response.record!, markers, response) !== undefined
 }
 
-function onUnreachableMarker({ replicas, request, call, responses }: ReadAttempt, { tags }: StoredRecord): NextStep {
+function onUnreachableMarker({ servers, request, call, responses }: ReadAttempt, { tags }: StoredRecord): NextStep {
   const { server, fetched } = responses.find(({ fetched }) => fetched.failure)!
   // The shard that failed may only track a tag that the record no longer has. Retry only with enough time for a
   // response, or the error would blame a healthy shard.
-  const hasTime = call.deadline - replicas.deps.clock.now() > server.slowAfter()
+  const hasTime = call.deadline - servers.deps.clock.now() > server.slowAfter()
   if (hasTime && request.tags?.some((tag, index) => tag !== tags[index]))
     return { kind: 'retry', change: { request: { ...request, tags } } }
   // Mark a new error as not applied, because the same one may also have failed a write that was sent.
-  const error = allServersFailedError(replicas, new Map([[server.id, fetched.failure!]]))
+  const error = allServersFailedError(servers, new Map([[server.id, fetched.failure!]]))
   return { kind: 'reject', error: markRefused(error) }
 }

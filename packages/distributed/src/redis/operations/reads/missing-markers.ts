@@ -2,14 +2,14 @@
 import type { CacheError } from '@mtaio/exceptions'
 import { NO_TAGS } from '../../format/envelope.js'
 import type { Fetched } from '../../per-server/commands/fetch.js'
-import { ReplicaResponse } from '../../per-server/redis-lookup.js'
-import type { Replica } from '../../per-server/replica.js'
+import { ServerResponse } from '../../per-server/redis-lookup.js'
+import type { Server } from '../../per-server/server.js'
 import type { ReadAttempt } from './read-attempt.js'
 
 /** Asks the server that returned `response`. Stops waiting if the server hangs and is marked as down. */
 export function fetchMarkers(
   { request, deadline }: ReadAttempt,
-  response: ReplicaResponse<Replica>,
+  response: ServerResponse<Server>,
   keys: readonly string[],
 ): Promise<Fetched | CacheError> {
   const { server, fetched } = response
@@ -36,13 +36,13 @@ export function fetchMarkers(
  * response if only another shard has failed.
  */
 export function completed(
-  response: ReplicaResponse<Replica>,
+  response: ServerResponse<Server>,
   answer: Fetched | CacheError,
-): ReplicaResponse<Replica> | CacheError {
+): ServerResponse<Server> | CacheError {
   const error = answer instanceof Error ? answer : answer.failure
   if (!(answer instanceof Error)) response.add(answer.markers)
   if (error === undefined) return response
   const { server, fetched, record } = response
   const rest = server.slotStrategy.afterFailedCompletion(fetched, error)
-  return rest === undefined ? error : new ReplicaResponse(server, rest, record)
+  return rest === undefined ? error : new ServerResponse(server, rest, record)
 }

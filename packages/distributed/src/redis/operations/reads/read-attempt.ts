@@ -6,12 +6,12 @@ import type { CacheError } from '@mtaio/exceptions'
 import { NO_TAGS } from '../../format/envelope.js'
 import type { Fetch, Fetched } from '../../per-server/commands/fetch.js'
 import type { OperationContext } from '../../per-server/operation-context.js'
-import type { RedisLookup, ReplicaResponse } from '../../per-server/redis-lookup.js'
+import type { RedisLookup, ServerResponse } from '../../per-server/redis-lookup.js'
 import type { RemoteServer } from '../../per-server/remote-server.js'
-import type { Replica } from '../../per-server/replica.js'
+import type { Server } from '../../per-server/server.js'
 import type { ServerErrors } from '../failures.js'
-import type { ReplicaSet } from '../replica-set.js'
 import { pauseBeforeRetry } from '../retry.js'
+import type { ServerSet } from '../server-set.js'
 import type { ReadRequest } from './read-request.js'
 
 /** How many bytes a header-only read fetches at first. */
@@ -19,7 +19,7 @@ export const HEADER_BYTES = 256
 
 /** What all attempts at one read have in common. */
 export interface ReadJob {
-  readonly replicas: ReplicaSet
+  readonly servers: ServerSet
   readonly call: OperationContext
   readonly resolve: (found: RedisLookup) => void
   readonly reject: (error: unknown) => void
@@ -43,7 +43,7 @@ export const NO_PROGRESS: Progress = { retries: 0, headerBytes: HEADER_BYTES, co
 export type ReadChange = Partial<Progress> & { readonly request?: ReadRequest }
 
 export abstract class ReadAttempt implements Fetch {
-  readonly replicas: ReplicaSet
+  readonly servers: ServerSet
   readonly call: OperationContext
   readonly key: string
   readonly headerBytes: number
@@ -55,21 +55,21 @@ export abstract class ReadAttempt implements Fetch {
     readonly request: ReadRequest,
     protected progress: Progress,
   ) {
-    const { replicas, call } = job
+    const { servers, call } = job
     const { space, key, tags = NO_TAGS, isHeaderOnly } = request
-    this.replicas = replicas
+    this.servers = servers
     this.call = call
     this.key = key
     this.headerBytes = isHeaderOnly ? progress.headerBytes : 0
-    this.markerKeys = replicas.slotStrategy.keysToRead(space, key)
-    this.moreKeys = tags.length > 0 ? replicas.slotStrategy.tagMarkersOf(space, tags) : NO_TAGS
+    this.markerKeys = servers.slotStrategy.keysToRead(space, key)
+    this.moreKeys = tags.length > 0 ? servers.slotStrategy.tagMarkersOf(space, tags) : NO_TAGS
   }
 
   get deadline(): number {
     return this.call.deadline
   }
 
-  abstract readonly responses: readonly ReplicaResponse<Replica>[]
+  abstract readonly responses: readonly ServerResponse<Server>[]
   abstract onFetched(server: RemoteServer, fetched: Fetched): void
   abstract onReadError(server: RemoteServer, error: CacheError): void
   abstract onSlow(): void
@@ -82,7 +82,7 @@ export abstract class ReadAttempt implements Fetch {
   /** Returns `false` if a retry can't help. See `pauseBeforeRetry`. */
   protected retryAfterPause(errors: ServerErrors, limits: OperationContext, hasAnswer: boolean): boolean {
     const { retries } = this.progress
-    const pause = pauseBeforeRetry(this.replicas, errors, limits, retries, hasAnswer)
+    const pause = pauseBeforeRetry(this.servers, errors, limits, retries, hasAnswer)
     void pause?.then(() => this.retry({ retries: retries + 1 }))
     return pause !== undefined
   }

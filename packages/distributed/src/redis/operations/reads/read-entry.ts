@@ -8,7 +8,7 @@ import { isStrictMajority } from '../../per-server/quorums.js'
 import type { RedisLookup } from '../../per-server/redis-lookup.js'
 import { confirmAbsence } from '../../replication/reads/absence.js'
 import type { OnMiss } from '../../servers/requests.js'
-import type { ReplicaSet } from '../replica-set.js'
+import type { ServerSet } from '../server-set.js'
 import { askingAll } from './all-replicas.js'
 import { readRecord, startRead } from './read-record.js'
 import type { ReadRequest } from './read-request.js'
@@ -17,18 +17,18 @@ export const HEADER_ONLY: ReadOptions = { withValue: false, purpose: 'look' }
 const WHOLE_ENTRY: ReadOptions = { withValue: true, purpose: 'look' }
 
 export function readEntry(
-  replicas: ReplicaSet,
+  servers: ServerSet,
   space: KeySpace,
   name: string,
   options: ReadOptions,
   call: OperationContext,
   onMiss?: OnMiss,
 ): Promise<RedisLookup> {
-  const request = requestFor(replicas, space, name, options, call)
-  return readRecord(replicas, request, call, (found) => {
-    recordRead(replicas, request, options, found)
+  const request = requestFor(servers, space, name, options, call)
+  return readRecord(servers, request, call, (found) => {
+    recordRead(servers, request, options, found)
     if (options.confirmsAbsence && request.mustConfirm && found.record === undefined)
-      return confirmAbsence(replicas, name, found, call)
+      return confirmAbsence(servers, name, found, call)
     return found.isLive || onMiss === undefined ? found : onMiss(found, request.key)
   })
 }
@@ -38,51 +38,51 @@ export function readEntry(
  * this load missed that write, it would yield to it, and the earlier load would then replace it. So it asks them all.
  */
 export async function readEntryFromAll(
-  replicas: ReplicaSet,
+  servers: ServerSet,
   space: KeySpace,
   name: string,
   options: ReadOptions,
   call: OperationContext,
   onMiss?: OnMiss,
 ): Promise<RedisLookup> {
-  const found = await readEntry(replicas, space, name, options, askingAll(call), onMiss)
+  const found = await readEntry(servers, space, name, options, askingAll(call), onMiss)
   // Data that can't be reloaded isn't deleted on a suspicion.
-  found.mayLackWrite = !call.isOriginal && hasTooFewResponses(replicas, name, found, call)
+  found.mayLackWrite = !call.isOriginal && hasTooFewResponses(servers, name, found, call)
   return found
 }
 
 /** Whether a completed write may be only on replicas that didn't respond to the read. */
 function hasTooFewResponses(
-  replicas: ReplicaSet,
+  servers: ServerSet,
   name: string,
   found: RedisLookup,
   { quorums }: OperationContext,
 ): boolean {
-  const responders = replicas.routing.routeOf(name).owners.filter((owner) => found.responseFrom(owner))
-  const needed = isStrictMajority(quorums) ? quorums.read : Math.min(quorums.replicationFactor, replicas.all.length)
+  const responders = servers.routing.routeOf(name).owners.filter((owner) => found.responseFrom(owner))
+  const needed = isStrictMajority(quorums) ? quorums.read : Math.min(quorums.replicationFactor, servers.all.length)
   return responders.length < needed
 }
 
 /** Implements `Servers.readEach`. */
 export function readEachEntry(
-  replicas: ReplicaSet,
+  servers: ServerSet,
   space: KeySpace,
   names: readonly string[],
   call: OperationContext,
   reader: BatchReader<RedisLookup>,
 ): void {
   for (const [index, name] of names.entries()) {
-    const request = requestFor(replicas, space, name, WHOLE_ENTRY, call)
+    const request = requestFor(servers, space, name, WHOLE_ENTRY, call)
     const onFound = (found: RedisLookup): void => {
-      recordRead(replicas, request, WHOLE_ENTRY, found)
+      recordRead(servers, request, WHOLE_ENTRY, found)
       reader.onRead(index, found)
     }
-    startRead(replicas, request, call, onFound, (error) => reader.onError(index, error))
+    startRead(servers, request, call, onFound, (error) => reader.onError(index, error))
   }
 }
 
 function requestFor(
-  replicas: ReplicaSet,
+  servers: ServerSet,
   space: KeySpace,
   name: string,
   { withValue, purpose, tags }: ReadOptions,
@@ -93,27 +93,27 @@ function requestFor(
     space,
     name,
     key,
-    tags: expectedTags(tags, replicas.lastSeenTags.of(key)),
+    tags: expectedTags(tags, servers.lastSeenTags.of(key)),
     isHeaderOnly: !withValue,
     // An entry looks like a miss while its tag's shard is down. That's only harmless if the entry can be reloaded.
     mustKnow: purpose === 'change' || call.isOriginal,
-    mustConfirm: call.mustConfirm && replicas.deps.quorums.replicationFactor > 1,
+    mustConfirm: call.mustConfirm && servers.deps.quorums.replicationFactor > 1,
   }
 }
 
 /** Remembers the key's tags for its next read, and adds to `found` what a later conditional write needs. */
 function recordRead(
-  replicas: ReplicaSet,
+  servers: ServerSet,
   { key }: ReadRequest,
   { tags, guardsCommit }: ReadOptions,
   found: RedisLookup,
 ): void {
   // Keep the remembered tags after a deletion, because the key is likely to get the same ones again.
-  if (found.record?.isTombstone === false) replicas.lastSeenTags.noteEntry(key, found.record)
+  if (found.record?.isTombstone === false) servers.lastSeenTags.noteEntry(key, found.record)
   // If the load stores nothing, later misses shouldn't keep fetching the tags that an earlier loader added.
-  else if (tags?.length && replicas.lastSeenTags.of(key) !== undefined) replicas.lastSeenTags.note(key, tags)
+  else if (tags?.length && servers.lastSeenTags.of(key) !== undefined) servers.lastSeenTags.note(key, tags)
   found.tags = tags ?? NO_TAGS
-  found.learned = replicas.known.learned
+  found.learned = servers.known.learned
   found.guardsCommit = guardsCommit === true
 }
 

@@ -2,7 +2,7 @@
 import type { OperationContext } from '../../per-server/operation-context.js'
 import type { RedisLookup } from '../../per-server/redis-lookup.js'
 import { QuorumRead } from '../../replication/reads/quorum-read.js'
-import type { ReplicaSet } from '../replica-set.js'
+import type { ServerSet } from '../server-set.js'
 import { NO_PROGRESS, type Progress, type ReadJob } from './read-attempt.js'
 import type { ReadRequest } from './read-request.js'
 import { ServerRead } from './server-read.js'
@@ -13,25 +13,25 @@ import { ServerRead } from './server-read.js'
  * @param finish - Transforms the result, which saves the extra promise of a `.then()`. Must not throw.
  */
 export function readRecord(
-  replicas: ReplicaSet,
+  servers: ServerSet,
   request: ReadRequest,
   call: OperationContext,
   finish?: (found: RedisLookup) => RedisLookup | Promise<RedisLookup>,
 ): Promise<RedisLookup> {
   return new Promise((resolve, reject) => {
-    startRead(replicas, request, call, finish ? (found) => resolve(finish(found)) : resolve, reject)
+    startRead(servers, request, call, finish ? (found) => resolve(finish(found)) : resolve, reject)
   })
 }
 
 /** Like `readRecord`, for a batch that doesn't need a promise per key. */
 export function startRead(
-  replicas: ReplicaSet,
+  servers: ServerSet,
   request: ReadRequest,
   call: OperationContext,
   resolve: (found: RedisLookup) => void,
   reject: (error: unknown) => void,
 ): void {
-  startAttempt({ replicas, call, resolve, reject, startAttempt }, request, NO_PROGRESS)
+  startAttempt({ servers, call, resolve, reject, startAttempt }, request, NO_PROGRESS)
 }
 
 /**
@@ -39,7 +39,7 @@ export function startRead(
  * could write to the new server.
  */
 function startAttempt(job: ReadJob, request: ReadRequest, progress: Progress): void {
-  const { all, notes } = job.replicas
+  const { all, notes } = job.servers
   const { from } = request
   if (all.length === 1) return new ServerRead(job, request, progress).start(from ?? all[0]!)
   if (from === undefined) return new QuorumRead(job, request, progress).start()

@@ -1,6 +1,6 @@
 /** The input of a read (`read-record.ts`). */
 import type { KeySpace } from '../../format/keys.js'
-import type { Replica } from '../../per-server/replica.js'
+import type { Server } from '../../per-server/server.js'
 
 export interface ReadRequest {
   readonly space: KeySpace
@@ -19,7 +19,7 @@ export interface ReadRequest {
   /** Asks every replica, and rejects instead of reporting a miss if one that's unreachable could confirm the record. */
   readonly mustConfirm?: boolean | undefined
   /** Reads only from this server. */
-  readonly from?: Replica | undefined
+  readonly from?: Server | undefined
   /** Disables read repair. */
   readonly skipsRepair?: boolean | undefined
 }

@@ -16,11 +16,11 @@ const shardDown = new CacheConnectionError('the shard is down', { code: 'CLUSTER
 
 /** Starts a read of a cache's only server, and lets the test respond to its fetches in order. */
 function read(options: Partial<ReadRequest>, isSlotted = false) {
-  const { replicas } = new ScriptedNodes(['a'], { isSlotted })
-  const server = replicas.all[0]!
+  const { servers } = new ScriptedNodes(['a'], { isSlotted })
+  const server = servers.all[0]!
   const waiting: Fetch[] = []
   server.read = (fetch) => void waiting.push(fetch)
-  const found = readRecord(replicas, { space, name: 'k', key: KEY, ...options }, replicas.call())
+  const found = readRecord(servers, { space, name: 'k', key: KEY, ...options }, servers.call())
   /** Responds as a server that has the record, but none of its markers. */
   const answer = (record: Uint8Array, failure?: Fetched['failure']): Fetch => {
     const fetch = waiting.shift()!

@@ -7,8 +7,8 @@ import { markRefused } from '../../../store/outcome.js'
 import type { StoredRecord } from '../../format/envelope.js'
 import { classifyRecord, type RecordStatus } from '../../format/record-status.js'
 import type { Fetched } from '../../per-server/commands/fetch.js'
-import { RedisLookup, type ReplicaResponse } from '../../per-server/redis-lookup.js'
-import type { Replica } from '../../per-server/replica.js'
+import { RedisLookup, type ServerResponse } from '../../per-server/redis-lookup.js'
+import type { Server } from '../../per-server/server.js'
 import { allServersFailedError } from '../failures.js'
 import { evaluateAbsence, evaluateRecord, responseOf } from './evaluation.js'
 import { completed, fetchMarkers } from './missing-markers.js'
@@ -16,21 +16,21 @@ import { ReadAttempt } from './read-attempt.js'
 
 export class ServerRead extends ReadAttempt {
   /** The server's response, once it has arrived. */
-  responses!: readonly [ReplicaResponse<Replica>]
+  responses!: readonly [ServerResponse<Server>]
 
-  start(server: Replica): void {
+  start(server: Server): void {
     server.read(this)
   }
 
-  onFetched(server: Replica, fetched: Fetched): void {
+  onFetched(server: Server, fetched: Fetched): void {
     this.#evaluate(responseOf(server, fetched))
   }
 
-  onReadError(server: Replica, error: CacheError): void {
+  onReadError(server: Server, error: CacheError): void {
     const errors = new Map([[server.id, error]])
     if (this.retryAfterPause(errors, this.call, false)) return
     // If this read precedes a write, nothing has been written yet, so mark the operation as definitely not applied.
-    this.job.reject(markRefused(allServersFailedError(this.replicas, errors)))
+    this.job.reject(markRefused(allServersFailedError(this.servers, errors)))
   }
 
   onSlow(): void {
@@ -41,7 +41,7 @@ export class ServerRead extends ReadAttempt {
     return classifyRecord(this.key, record, markers, this.responses, now)
   }
 
-  #evaluate(response: ReplicaResponse<Replica>): void {
+  #evaluate(response: ServerResponse<Server>): void {
     this.responses = [response]
     const result = response.record === undefined ? evaluateAbsence(this) : evaluateRecord<never>(this, response)
     if (result instanceof RedisLookup) return this.job.resolve(result)
@@ -55,7 +55,7 @@ export class ServerRead extends ReadAttempt {
     }
   }
 
-  async #fetchMissingMarkers(response: ReplicaResponse<Replica>, markers: readonly string[]): Promise<void> {
+  async #fetchMissingMarkers(response: ServerResponse<Server>, markers: readonly string[]): Promise<void> {
     const result = completed(response, await fetchMarkers(this, response, markers))
     if (result instanceof Error) this.onReadError(response.server, result)
     else this.#evaluate(result)

@@ -13,8 +13,8 @@ import type { EntryKind } from '../../servers/servers.js'
 import { isTransient } from '../../transport/errors.js'
 import { readAllReplicas } from '../reads/all-replicas.js'
 import { HEADER_ONLY, readEntry } from '../reads/read-entry.js'
-import type { ReplicaSet } from '../replica-set.js'
-import { replicate } from '../writes/replicate.js'
+import type { ServerSet } from '../server-set.js'
+import { writeRecord } from '../writes/write-record.js'
 import type { WriteRequest } from '../writes/write-request.js'
 import type { RemovalContext } from './context.js'
 import { isDeliverableLater, queueDeletion, queueForUnreachableOwners, queueTombstone } from './retry-deletions.js'
@@ -25,7 +25,7 @@ import { isDeliverableLater, queueDeletion, queueForUnreachableOwners, queueTomb
  */
 const WRITE_FRACTION = 1 / 8
 
-type SendDeletion = (request: WriteRequest) => ReturnType<typeof replicate>
+type SendDeletion = (request: WriteRequest) => ReturnType<typeof writeRecord>
 
 /** Implements `Servers.remove`. */
 export function remove(
@@ -36,12 +36,12 @@ export function remove(
   options: RemoveOptions | undefined,
   kind: EntryKind,
 ): Promise<boolean> {
-  const { replicas } = context
+  const { servers } = context
   if (options?.ignoresResult && !options.ifPresent) return deleteUnread(context, space, name, call, kind)
   if (!options?.ifPresent) return deleteEntry(context, space, name, call, kind)
   // `ifPresent` is set when deleting the previous value after a write that definitely wasn't applied. If there's no
   // time left, queue that deletion instead of sending it.
-  if (call.deadline <= replicas.deps.clock.now()) return deferRemoval(replicas, space, name, call)
+  if (call.deadline <= servers.deps.clock.now()) return deferRemoval(servers, space, name, call)
   return removeIfPresent(context, space, name, call, options)
 }
 
@@ -58,9 +58,9 @@ async function deleteEntry(
   call: OperationContext,
   kind: EntryKind,
 ): Promise<boolean> {
-  const onStored = (version: Version): void => remember(context.replicas, space, name, version, kind)
+  const onStored = (version: Version): void => remember(context.servers, space, name, version, kind)
   const wasLive = await removeEntry(context, space, name, call, undefined, onStored)
-  if (wasLive !== undefined || context.replicas.all.length > 1) return wasLive ?? false
+  if (wasLive !== undefined || context.servers.all.length > 1) return wasLive ?? false
   const text =
     'the key was deleted, but it is not known whether it had a value, because the read before the deletion failed; if the server is just slow, raise operationTimeout'
   throw new CacheConnectionError(text, { key: name, code: 'UNKNOWN_OUTCOME' })
@@ -80,16 +80,16 @@ async function deleteUnread(
   call: OperationContext,
   kind: EntryKind,
 ): Promise<boolean> {
-  const { replicas } = context
-  const onStored = (version: Version): void => remember(replicas, space, name, version, kind)
+  const { servers } = context
+  const onStored = (version: Version): void => remember(servers, space, name, version, kind)
   // Unless any two write quorums overlap, the tombstone could miss the only replica with a newer record.
   const doQuorumsOverlap = 2 * call.quorums.write > call.quorums.replicationFactor
-  if (doQuorumsOverlap && !replicas.lastSeenTags.isLasting(space.keyOf(name))) {
+  if (doQuorumsOverlap && !servers.lastSeenTags.isLasting(space.keyOf(name))) {
     try {
-      const ready = replicas.readiness.wait(call)
+      const ready = servers.readiness.wait(call)
       if (ready !== undefined) await ready
-      const request = { ...deletionOf(replicas, space, name), kind: 'change', isRepeatable: true } as const
-      const result = await replicate(replicas, request, call)
+      const request = { ...deletionOf(servers, space, name), kind: 'change', isRepeatable: true } as const
+      const result = await writeRecord(servers, request, call)
       if (result.kind === 'stored') onStored(result.version)
       if (result.kind === 'stored' && !result.isOvertaken) return false
     } catch (error) {
@@ -117,27 +117,27 @@ export async function removeEntry(
   isWanted?: (found: RedisLookup) => boolean | Promise<boolean>,
   onStored?: (version: Version) => void,
 ): Promise<boolean | undefined> {
-  const { replicas, sweeper } = context
-  replicas.deletionsWithRead++
+  const { servers, sweeper } = context
+  servers.deletionsWithRead++
   const send: SendDeletion = async (request) => {
-    const result = await replicate(replicas, request, call)
+    const result = await writeRecord(servers, request, call)
     if (result.kind === 'stored') onStored?.(result.version)
     return result
   }
   try {
-    const forRead = { ...call, deadline: call.deadline - timeForWrite(replicas, call) }
+    const forRead = { ...call, deadline: call.deadline - timeForWrite(servers, call) }
     // Wait for the servers' time, because a version based on the local clock could be off by hours.
-    const ready = replicas.readiness.wait(call)
+    const ready = servers.readiness.wait(call)
     if (ready !== undefined) await ready
-    const found = await readEntry(replicas, space, name, HEADER_ONLY, forRead).catch(ignore)
+    const found = await readEntry(servers, space, name, HEADER_ONLY, forRead).catch(ignore)
     if (found === undefined) {
-      await send(deletionOf(replicas, space, name))
+      await send(deletionOf(servers, space, name))
       return undefined
     }
     if (isWanted !== undefined && !(await isWanted(found))) return false
     sweeper.noteReplaced(space, found.entry)
-    if (found.isLive) return await deleteLive(replicas, space, name, found, call, send)
-    await send({ ...deletionOf(replicas, space, name), isAbsent: isAbsentEverywhere(found) })
+    if (found.isLive) return await deleteLive(servers, space, name, found, call, send)
+    await send({ ...deletionOf(servers, space, name), isAbsent: isAbsentEverywhere(found) })
     return found.error !== undefined
   } catch (error) {
     await queueFailedDeletion(context, space, name, error, call)
@@ -152,10 +152,10 @@ async function queueFailedDeletion(
   error: unknown,
   call: OperationContext,
 ): Promise<void> {
-  const { replicas } = context
-  if (isFullOnlyServer(replicas, error) && (await isGone(context, space, name, call))) {
-    queueTombstone(replicas, replicas.all[0]!, space.keyOf(name))
-  } else queueDeletion(replicas, space, name, error, call)
+  const { servers } = context
+  if (isFullOnlyServer(servers, error) && (await isGone(context, space, name, call))) {
+    queueTombstone(servers, servers.all[0]!, space.keyOf(name))
+  } else queueDeletion(servers, space, name, error, call)
 }
 
 /**
@@ -169,20 +169,20 @@ async function removeIfPresent(
   call: OperationContext,
   { onUnfenced }: RemoveOptions,
 ): Promise<boolean> {
-  const { replicas } = context
+  const { servers } = context
   // Without a tombstone, a running load could store the value that the rejected write has outdated. This goes first, so
   // that the read below finds any value that was stored in the meantime. If it fails, that value must still be deleted.
-  const canFence = replicas.all.length === 1 && replicas.all[0]!.isUp && replicas.time.isKnown
+  const canFence = servers.all.length === 1 && servers.all[0]!.isUp && servers.time.isKnown
   const fenceError = canFence
-    ? await context.keyFences.add(space, name, partOf(replicas.deps.clock, call, 1 / 2))
+    ? await context.keyFences.add(space, name, partOf(servers.deps.clock, call, 1 / 2))
     : undefined
   const wasLive = await removeEntry(context, space, name, call, (found) => {
     if (mayHoldValue(found)) return true
     if (!canFence || fenceError !== undefined) onUnfenced?.()
     // The server rejects every write, as with `MISCONF`, so a load can only store its value once that has ended.
     const isRejecting = isDeliverableLater(fenceError) && !isTransient(fenceError)
-    if (isRejecting) queueTombstone(replicas, replicas.all[0]!, space.keyOf(name))
-    queueForUnreachableOwners(replicas, space, name, found)
+    if (isRejecting) queueTombstone(servers, servers.all[0]!, space.keyOf(name))
+    queueForUnreachableOwners(servers, space, name, found)
     return false
   })
   return wasLive === true
@@ -192,7 +192,7 @@ async function removeIfPresent(
  * Whether the cache's only server is out of memory. In that state, Upstash deletes the value but rejects the tombstone.
  * That's only tolerable with a single server, because another replica would restore the value.
  */
-function isFullOnlyServer({ all }: ReplicaSet, error: unknown): boolean {
+function isFullOnlyServer({ all }: ServerSet, error: unknown): boolean {
   return all.length === 1 && error instanceof CacheConnectionError && error.code === 'OOM'
 }
 
@@ -202,7 +202,7 @@ async function isGone(
   name: string,
   call: OperationContext,
 ): Promise<boolean> {
-  const found = await readEntry(context.replicas, space, name, HEADER_ONLY, call).catch(ignore)
+  const found = await readEntry(context.servers, space, name, HEADER_ONLY, call).catch(ignore)
   return found !== undefined && !holdsValue(found)
 }
 
@@ -210,10 +210,10 @@ async function isGone(
  * Returns how many ms of a deletion's timeout to reserve for writing the tombstone. The read that comes first gets all
  * the rest, so that it can wait out a server stall for as long as possible.
  */
-function timeForWrite(replicas: ReplicaSet, { deadline }: OperationContext): number {
-  const left = deadline - replicas.deps.clock.now()
+function timeForWrite(servers: ServerSet, { deadline }: OperationContext): number {
+  const left = deadline - servers.deps.clock.now()
   let time = left * WRITE_FRACTION
-  for (const replica of replicas.all) time = Math.max(time, replica.slowAfter())
+  for (const server of servers.all) time = Math.max(time, server.slowAfter())
   return Math.min(time, left / 2)
 }
 
@@ -221,11 +221,11 @@ function timeForWrite(replicas: ReplicaSet, { deadline }: OperationContext): num
  * Keeps an acknowledged deletion, in case its server loses it. That isn't safe for `originals` entries other than
  * sessions: another process may load one after the crash, and the late repeat would remove it.
  */
-function remember(replicas: ReplicaSet, space: KeySpace, name: string, version: Version, kind: EntryKind): void {
+function remember(servers: ServerSet, space: KeySpace, name: string, version: Version, kind: EntryKind): void {
   if (kind === 'original') return
   const id = space.keyOf(name)
   const write = (): Write => buildTombstoneWrite(id, version)
-  for (const { recentRemovals } of replicas.routing.routeOf(name).owners)
+  for (const { recentRemovals } of servers.routing.routeOf(name).owners)
     recentRemovals.add({ id, version, write }, kind)
 }
 
@@ -241,13 +241,13 @@ let noTimeError: CacheTimeoutError | undefined
  * Queues the deletion of a key's previous value after a failed write, and rejects with a timeout. Used when the
  * deadline has already passed, since sending the deletion now would add to the overload that caused the delay.
  */
-function deferRemoval(replicas: ReplicaSet, space: KeySpace, name: string, call: OperationContext): Promise<never> {
+function deferRemoval(servers: ServerSet, space: KeySpace, name: string, call: OperationContext): Promise<never> {
   if (noTimeError === undefined) {
     noTimeError = new CacheTimeoutError('the deletion timed out before it could be sent, and was queued for retry')
     // The error is never freed, and its stack frames would keep the first caller's cache in memory, even after `close`.
     noTimeError.stack = String(noTimeError)
   }
-  queueDeletion(replicas, space, name, noTimeError, call)
+  queueDeletion(servers, space, name, noTimeError, call)
   return Promise.reject(noTimeError)
 }
 
@@ -277,15 +277,15 @@ function isAbsentEverywhere({ state, record: newest, responses }: RedisLookup): 
 }
 
 /** Returns a request that writes a tombstone with a new version. With `expected`, it fails if the key has changed. */
-function deletionOf(replicas: ReplicaSet, space: KeySpace, name: string, expected?: Version): WriteRequest {
+function deletionOf(servers: ServerSet, space: KeySpace, name: string, expected?: Version): WriteRequest {
   const key = space.keyOf(name)
-  const make = (version: Version): Write => buildRecordWrite(replicas, space, key, DELETION, version, { expected })
-  return { kind: expected === undefined ? 'set' : 'change', space, name, version: replicas.time.nextVersion(), make }
+  const make = (version: Version): Write => buildRecordWrite(servers, space, key, DELETION, version, { expected })
+  return { kind: expected === undefined ? 'set' : 'change', space, name, version: servers.time.nextVersion(), make }
 }
 
 /** Returns `false` if another client has deleted the entry first. */
 async function deleteLive(
-  replicas: ReplicaSet,
+  servers: ServerSet,
   space: KeySpace,
   name: string,
   found: RedisLookup,
@@ -299,13 +299,13 @@ async function deleteLive(
   // After a conflict, that replica also goes first. Otherwise, the incrementing client could learn a retry's future
   // version from the others, and get past it before it arrives.
   const first = {
-    ...deletionOf(replicas, space, name, found.version),
+    ...deletionOf(servers, space, name, found.version),
     awaitsFirstReplica: isCounter,
     mayResetCounter: isNumber,
     isRepeatable: true,
   }
   const retry = (): WriteRequest => ({
-    ...deletionOf(replicas, space, name),
+    ...deletionOf(servers, space, name),
     awaitsFirstReplica: isCounter,
     mayResetCounter: isNumber,
     isOrdered: isCounter,
@@ -315,7 +315,7 @@ async function deleteLive(
     if (isOvertaken) await send(retry())
     return true
   }
-  const now = await readAllReplicas(replicas, space, name, call)
+  const now = await readAllReplicas(servers, space, name, call)
   await send({ ...retry(), isAbsent: isAbsentEverywhere(now) })
   return now.state !== 'deleted' || compareVersions(now.version, version) === 0
 }

@@ -12,9 +12,9 @@ import { versionOfFailure } from '../../per-server/clock/version-of-failure.js'
 import type { MissedWrite } from '../../per-server/health/retry-queue.js'
 import type { OperationContext } from '../../per-server/operation-context.js'
 import { partOf } from '../../per-server/operation-context.js'
-import type { Replica } from '../../per-server/replica.js'
+import type { Server } from '../../per-server/server.js'
 import type { ClearProgress } from '../../per-server/slot-strategy.js'
-import type { ReplicaSet } from '../replica-set.js'
+import type { ServerSet } from '../server-set.js'
 import { invalidateMarker, type MarkerTarget } from '../writes/invalidate-marker.js'
 import type { RemovalContext } from './context.js'
 import { type CallStart, leadLeftSince, RetryCutoff } from './retry-cutoff.js'
@@ -31,20 +31,20 @@ export async function invalidateTags(
   isExpiry: boolean,
   call: StoreCall,
 ): Promise<void> {
-  const { replicas, sweeper } = context
-  const start = { at: replicas.time.clock.now() }
+  const { servers, sweeper } = context
+  const start = { at: servers.time.clock.now() }
   const refusals: unknown[] = []
   for (let from = 0; from < tags.length; from += TAGS_PER_STEP) {
-    const step = from === 0 ? replicas.callOf(call) : replicas.nextStepOf({ ...call, signal: undefined })
+    const step = from === 0 ? servers.callOf(call) : servers.nextStepOf({ ...call, signal: undefined })
     const some = tags.slice(from, from + TAGS_PER_STEP)
-    const early = context.inheritsTags ? replicas.all.map((replica) => earlyTagsOn(replica, space, some)) : []
+    const early = context.inheritsTags ? servers.all.map((server) => earlyTagsOn(server, space, some)) : []
     try {
-      const ready = replicas.readiness.waitToInvalidate(step)
+      const ready = servers.readiness.waitToInvalidate(step)
       if (ready !== undefined) await ready
-      const version = replicas.time.nextVersion()
-      const targets = some.map((tag) => tagTarget(replicas, space, tag, isExpiry))
+      const version = servers.time.nextVersion()
+      const targets = some.map((tag) => tagTarget(servers, space, tag, isExpiry))
       const results = await Promise.all(
-        targets.map((target) => invalidateMarker(replicas, space, target, version, step)),
+        targets.map((target) => invalidateMarker(servers, space, target, version, step)),
       )
       if (results.includes(true)) sweeper.request(space)
     } catch (error) {
@@ -55,10 +55,10 @@ export async function invalidateTags(
       // Save the error for the end, so that the remaining batches of tags are still invalidated.
       refusals.push(error)
     }
-    for (const { replica, tags: again } of early) {
-      queuePartTags(context, space, again, isExpiry, [replica])
+    for (const { server, tags: again } of early) {
+      queuePartTags(context, space, again, isExpiry, [server])
       // The retry queue may have drained in the meantime, so start another delivery for the tags just queued.
-      if (again.length > 0 && replica.isUp && !replica.retryQueue.hasEarlierWrites) replica.retryQueue.deliver()
+      if (again.length > 0 && server.isUp && !server.retryQueue.hasEarlierWrites) server.retryQueue.deliver()
     }
   }
   if (refusals.length > 0) throw refusals[0]
@@ -69,25 +69,25 @@ export async function invalidateTags(
  * those internal tags whose child may still have a write in this server's retry queue. They must be invalidated again
  * afterward, because entries can be rebuilt from the stale child until then.
  */
-function earlyTagsOn(replica: Replica, space: KeySpace, tags: readonly string[]): { replica: Replica; tags: string[] } {
-  const { retryQueue } = replica
+function earlyTagsOn(server: Server, space: KeySpace, tags: readonly string[]): { server: Server; tags: string[] } {
+  const { retryQueue } = server
   const isEarly = (tag: string): boolean => {
     const name = keyOfPart(tag)
     return name === undefined || retryQueue.concern(space.keyOf(name), [])
   }
-  return { replica, tags: retryQueue.hasEarlierWrites ? tags.filter(isPartTag).filter(isEarly) : [] }
+  return { server, tags: retryQueue.hasEarlierWrites ? tags.filter(isPartTag).filter(isEarly) : [] }
 }
 
 export async function clear(context: RemovalContext, space: KeySpace, storeCall: StoreCall): Promise<void> {
-  const { replicas, sweeper } = context
-  const call = replicas.callOf(storeCall)
-  const start = { at: replicas.time.clock.now() }
+  const { servers, sweeper } = context
+  const call = servers.callOf(storeCall)
+  const start = { at: servers.time.clock.now() }
   const progress: ClearProgress = {}
   let mayLeaveImmortals = true
   try {
-    const ready = replicas.readiness.waitToInvalidate(call)
+    const ready = servers.readiness.waitToInvalidate(call)
     if (ready !== undefined) await ready
-    mayLeaveImmortals = await clearNow(replicas, space, progress, call)
+    mayLeaveImmortals = await clearNow(servers, space, progress, call)
   } catch (error) {
     if (isDeliverableLater(error)) queueClear(context, space, progress, start)
     throw error
@@ -100,15 +100,15 @@ export async function clear(context: RemovalContext, space: KeySpace, storeCall:
  * many commands, so it's listed as a scan. The log's shard may be down, which must not keep it from the healthy shards.
  */
 async function clearNow(
-  replicas: ReplicaSet,
+  servers: ServerSet,
   space: KeySpace,
   progress: ClearProgress,
   call: OperationContext,
 ): Promise<boolean> {
-  const { slotStrategy, all } = replicas
+  const { slotStrategy, all } = servers
   if (slotStrategy.kind !== 'slotted' || all.length > 1) return slotStrategy.clear(space, progress, call)
-  const lease = new ScanLease(replicas, space, undefined)
-  await lease.hold(partOf(replicas.deps.clock, call, 1 / 4).deadline)
+  const lease = new ScanLease(servers, space, undefined)
+  await lease.hold(partOf(servers.deps.clock, call, 1 / 4).deadline)
   try {
     const mayLeaveImmortals = await slotStrategy.clear(space, progress, call)
     await lease.end(call.deadline)
@@ -127,19 +127,19 @@ function queueTags(
   isExpiry: boolean,
   start: CallStart,
 ): void {
-  const { replicas, inheritsTags } = context
+  const { servers, inheritsTags } = context
   if (inheritsTags) {
     const own = tags.filter((tag) => !isPartTag(tag))
     queueInheritedTags(context, space, own, isExpiry)
-    queuePartTags(context, space, tags.filter(isPartTag), isExpiry, replicas.all)
+    queuePartTags(context, space, tags.filter(isPartTag), isExpiry, servers.all)
     return
   }
-  const failed = new RetryCutoff(replicas, start)
+  const failed = new RetryCutoff(servers, start)
   for (const tag of tags) {
-    const target = tagTarget(replicas, space, tag, isExpiry)
-    for (const replica of replicas.all) {
-      const send = (): Promise<CacheError | undefined> => sendTag(context, replica, space, target, failed)
-      replica.retryQueue.add(missedTag(replicas, target, failed, send))
+    const target = tagTarget(servers, space, tag, isExpiry)
+    for (const server of servers.all) {
+      const send = (): Promise<CacheError | undefined> => sendTag(context, server, space, target, failed)
+      server.retryQueue.add(missedTag(servers, target, failed, send))
     }
   }
 }
@@ -157,19 +157,19 @@ function queueInheritedTags(
   tags: readonly string[],
   isExpiry: boolean,
 ): void {
-  const { replicas } = context
-  const failed = new RetryCutoff(replicas)
+  const { servers } = context
+  const failed = new RetryCutoff(servers)
   for (const tag of tags) {
-    const target = tagTarget(replicas, space, tag, isExpiry)
+    const target = tagTarget(servers, space, tag, isExpiry)
     let arrived: RetryCutoff | undefined
-    for (const replica of replicas.all) {
+    for (const server of servers.all) {
       const send = async (): Promise<CacheError | undefined> => {
-        const dated = arrived ?? new RetryCutoff(replicas)
-        const error = await sendTag(context, replica, space, target, dated)
+        const dated = arrived ?? new RetryCutoff(servers)
+        const error = await sendTag(context, server, space, target, dated)
         if (error === undefined) arrived ??= dated
         return error
       }
-      replica.retryQueue.add({ ...missedTag(replicas, target, failed, send), isLast: true })
+      server.retryQueue.add({ ...missedTag(servers, target, failed, send), isLast: true })
     }
   }
 }
@@ -184,30 +184,30 @@ function queuePartTags(
   space: KeySpace,
   tags: readonly string[],
   isExpiry: boolean,
-  servers: readonly Replica[],
+  lagging: readonly Server[],
 ): void {
   if (tags.length === 0) return
-  const { replicas } = context
-  const queued = new RetryCutoff(replicas)
-  const missedBy = (replica: Replica, tag: string): MissedWrite => {
-    const target = tagTarget(replicas, space, tag, isExpiry)
+  const { servers } = context
+  const queued = new RetryCutoff(servers)
+  const missedBy = (server: Server, tag: string): MissedWrite => {
+    const target = tagTarget(servers, space, tag, isExpiry)
     const send = (): Promise<CacheError | undefined> =>
-      sendTag(context, replica, space, target, new RetryCutoff(replicas))
-    return { ...missedTag(replicas, target, queued, send), isLast: true, isDatedWhenSent: true }
+      sendTag(context, server, space, target, new RetryCutoff(servers))
+    return { ...missedTag(servers, target, queued, send), isLast: true, isDatedWhenSent: true }
   }
   // Once a server has caught up, repeat the invalidation on the others, because they may hold entries that were built
   // from its stale data.
-  const repeatOnOthers = (replica: Replica, tag: string): void => {
-    for (const other of replicas.all) {
-      if (other === replica) continue
+  const repeatOnOthers = (server: Server, tag: string): void => {
+    for (const other of servers.all) {
+      if (other === server) continue
       const write = missedBy(other, tag)
       other.retryQueue.add({ ...write, id: `again ${write.id}`, space })
       if (other.isUp) other.retryQueue.deliver()
     }
   }
   for (const tag of tags) {
-    for (const replica of servers) {
-      replica.retryQueue.add({ ...missedBy(replica, tag), onArrived: () => repeatOnOthers(replica, tag) })
+    for (const server of lagging) {
+      server.retryQueue.add({ ...missedBy(server, tag), onArrived: () => repeatOnOthers(server, tag) })
     }
   }
 }
@@ -218,24 +218,24 @@ function queuePartTags(
  * @param queued - the invalidation's cutoff as of when it was queued; `send` may use a later one
  */
 function missedTag(
-  replicas: ReplicaSet,
+  servers: ServerSet,
   { id, marker }: MarkerTarget,
   queued: RetryCutoff,
   send: MissedWrite['send'],
 ): MissedWrite {
   // The marker's name depends on the slot strategy, which is unknown until a server has responded.
-  const blocked = replicas.time.isKnown ? { marker } : { concerns: () => true }
+  const blocked = servers.time.isKnown ? { marker } : { concerns: () => true }
   return { id, coversUpTo: queued.limit, ...blocked, send }
 }
 
 async function sendTag(
   { sweeper }: RemovalContext,
-  replica: Replica,
+  server: Server,
   space: KeySpace,
   target: MarkerTarget,
   change: RetryCutoff,
 ): Promise<CacheError | undefined> {
-  const outcome = await change.sendTo(replica, target.write)
+  const outcome = await change.sendTo(server, target.write)
   if ('error' in outcome) return outcome.error
   if (outcome.kind === 'done' && outcome.isImmortal) sweeper.request(space)
   return undefined
@@ -247,32 +247,32 @@ async function sendTag(
  * hash slots, there's no cutoff: the retry clears the whole namespace in each remaining slot.
  */
 function queueClear(
-  { replicas, sweeper }: RemovalContext,
+  { servers, sweeper }: RemovalContext,
   space: KeySpace,
   progress: ClearProgress,
   start: CallStart,
 ): void {
-  const version = versionOfFailure(replicas.time, leadLeftSince(replicas, start))
+  const version = versionOfFailure(servers.time, leadLeftSince(servers, start))
   const concerns = (key: string): boolean => space.contains(key) && !progress.hasReached?.(key)
-  for (const replica of replicas.all) {
+  for (const server of servers.all) {
     const send = async (): Promise<CacheError | undefined> => {
-      const error = await replicas.slotStrategy.clearOn(replica, space, progress, version())
+      const error = await servers.slotStrategy.clearOn(server, space, progress, version())
       if (error !== undefined) return error
       sweeper.requestAfterClear(space, true)
       return undefined
     }
-    replica.retryQueue.add({ id: space.clearSignal, coversUpTo: version, concerns, send })
+    server.retryQueue.add({ id: space.clearSignal, coversUpTo: version, concerns, send })
   }
 }
 
 /**
- * Describes a tag invalidation. `write` reads `replicas.slotStrategy` on each call, because the invalidation may be
+ * Describes a tag invalidation. `write` reads `servers.slotStrategy` on each call, because the invalidation may be
  * queued before the client knows whether the server uses hash slots, which affects key names.
  */
-function tagTarget(replicas: ReplicaSet, space: KeySpace, tag: string, isExpiry: boolean): MarkerTarget {
+function tagTarget(servers: ServerSet, space: KeySpace, tag: string, isExpiry: boolean): MarkerTarget {
   return {
     id: space.tagSignalOf(isExpiry ? 'tag-expired' : 'tag-deleted', tag),
-    marker: replicas.slotStrategy.tagMarkersOf(space, [tag])[0]!,
-    write: (version) => replicas.slotStrategy.tagInvalidation(space, tag, isExpiry, version),
+    marker: servers.slotStrategy.tagMarkersOf(space, [tag])[0]!,
+    write: (version) => servers.slotStrategy.tagInvalidation(space, tag, isExpiry, version),
   }
 }

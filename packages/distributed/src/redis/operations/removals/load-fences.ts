@@ -11,10 +11,10 @@ import { encodePrefix, nestedItemOf } from '../../format/prefix-log.js'
 import { markerOperation, NO_MARKERS, Opcode } from '../../format/script-arguments.js'
 import { NO_VERSION } from '../../format/version.js'
 import type { OperationContext } from '../../per-server/operation-context.js'
-import type { Replica } from '../../per-server/replica.js'
+import type { Server } from '../../per-server/server.js'
 import type { SendToMarkers } from '../../per-server/slot-strategy.js'
-import type { ReplicaSet } from '../replica-set.js'
 import { readAll } from '../scans/scan.js'
+import type { ServerSet } from '../server-set.js'
 
 /**
  * A client logs rejected keys in at most this many namespaces per `INVALIDATION_TTL`. Each takes a log and a marker, so a
@@ -25,15 +25,15 @@ const MAX_NAMESPACES = 64
 
 /** Stops the loads of all keys with a prefix on one server. Resolves to an error on failure. */
 export async function fenceLoadsOn(
-  replicas: ReplicaSet,
-  replica: Replica,
+  servers: ServerSet,
+  server: Server,
   space: KeySpace,
   prefix: string,
   number: number,
   call: OperationContext,
 ): Promise<CacheError | undefined> {
-  const mark = await logPrefix(replica, space, prefix, number, call)
-  return typeof mark === 'function' ? replicas.slotStrategy.forEachMarkerSet(space, call, mark) : mark
+  const mark = await logPrefix(server, space, prefix, number, call)
+  return typeof mark === 'function' ? servers.slotStrategy.forEachMarkerSet(space, call, mark) : mark
 }
 
 /**
@@ -45,11 +45,11 @@ export class KeyFences {
   readonly #paths = new Set<string>()
   #since = Number.NEGATIVE_INFINITY
 
-  constructor(private readonly replicas: ReplicaSet) {}
+  constructor(private readonly servers: ServerSet) {}
 
   /** Also stops the loads of longer keys that start with this one. Resolves to an error on failure. */
   async add(space: KeySpace, name: string, call: OperationContext): Promise<CacheError | undefined> {
-    const { all, time, slotStrategy } = this.replicas
+    const { all, time, slotStrategy } = this.servers
     const hasOwnLog = space.names.length === 0 || this.#admits(space.path)
     const logSpace = hasOwnLog ? space : new KeySpace(space.root)
     const mark = await logPrefix(all[0]!, logSpace, hasOwnLog ? name : nestedItemOf(space), time.now() * 1000, call)
@@ -65,17 +65,17 @@ export class KeyFences {
 
   /** Implements `StoreNamespace.fenceUnusedTag`. */
   async addForUnusedTag(space: KeySpace, tag: string, prefix: string, call: OperationContext): Promise<boolean> {
-    const { all, time, slotStrategy } = this.replicas
+    const { all, time, slotStrategy } = this.servers
     // With hash slots, a prefix would need a marker in every slot.
     if (all.length > 1 || !time.isKnown || slotStrategy.kind === 'slotted') return false
     if ((await this.add(space, prefix, call)) !== undefined) return false
     // Storing an entry creates its tags' markers, so this finds any load that ended before the fence.
-    const markers = await readAll(this.replicas, all[0]!, slotStrategy.tagMarkersOf(space, [tag]), call)
+    const markers = await readAll(this.servers, all[0]!, slotStrategy.tagMarkersOf(space, [tag]), call)
     return markers.values().every((marker) => marker === null)
   }
 
   #admits(path: string): boolean {
-    const now = this.replicas.deps.clock.now()
+    const now = this.servers.deps.clock.now()
     if (now - this.#since >= INVALIDATION_TTL) {
       this.#since = now
       this.#paths.clear()
@@ -87,7 +87,7 @@ export class KeyFences {
 
 /** Adds a prefix to the log, and returns a function that points a namespace's marker to the new item. */
 async function logPrefix(
-  replica: Replica,
+  server: Server,
   space: KeySpace,
   prefix: string,
   number: number,
@@ -95,13 +95,13 @@ async function logPrefix(
 ): Promise<SendToMarkers | CacheError | undefined> {
   const envelope = encodePrefix(prefix)
   const item = { action: Opcode.logPrefix, key: space.prefixLog, envelope, ttl: number, markers: NO_MARKERS }
-  const logged = await replica.apply(item, call.deadline)
+  const logged = await server.apply(item, call.deadline)
   if ('error' in logged) return logged.error
   if (logged.kind !== 'done' || logged.number === undefined) return undefined
   return async (markers, { deadline }) => {
     const group = { spaces: [markers[0]!, markers.at(-1)!], tags: NO_TAGS, watched: NO_TAGS }
     const step = markerOperation(Opcode.markPrefix, unusedKeyBeside(markers[0]!), NO_VERSION, group, logged.number)
-    const outcome = await replica.apply(step, deadline)
+    const outcome = await server.apply(step, deadline)
     return 'error' in outcome ? outcome.error : undefined
   }
 }

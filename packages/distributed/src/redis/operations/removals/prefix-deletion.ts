@@ -10,17 +10,17 @@ import { CacheConnectionError, type CacheError, CacheQuorumError } from '@mtaio/
 import type { Invalidation, InvalidationProgress, StoreCall } from '../../../store/cache-store.js'
 import { isTombstone } from '../../format/envelope.js'
 import { type KeySpace, mayBeInternalKey } from '../../format/keys.js'
-import { MAX_DISAGREEMENT } from '../../per-server/clock/cluster-clock.js'
+import { MAX_DISAGREEMENT } from '../../per-server/clock/shared-clock.js'
 import type { OperationContext } from '../../per-server/operation-context.js'
 import type { RedisLookup } from '../../per-server/redis-lookup.js'
-import type { Replica } from '../../per-server/replica.js'
+import type { Server } from '../../per-server/server.js'
 import { quorumError } from '../failures.js'
 import { askingAll } from '../reads/all-replicas.js'
 import { readRecord } from '../reads/read-record.js'
-import type { ReplicaSet } from '../replica-set.js'
 import { tryServersInOrder } from '../retry.js'
 import { scan, scanServer } from '../scans/scan.js'
 import { belongsToAnotherCache, readHeaderDirectly } from '../scans/scanned-keys.js'
+import type { ServerSet } from '../server-set.js'
 import type { RemovalContext } from './context.js'
 import { removeEntry } from './deletion.js'
 import { fenceLoadsOn } from './load-fences.js'
@@ -30,8 +30,8 @@ import { ScanLease } from './running-scans.js'
 
 /** The servers that a call has missed so far, and the function that adds one and queues the call for it. */
 interface MissedServers {
-  readonly away: ReadonlySet<Replica>
-  onMissed(replica: Replica): void
+  readonly away: ReadonlySet<Server>
+  onMissed(server: Server): void
 }
 
 export async function deleteByPrefix(
@@ -41,37 +41,37 @@ export async function deleteByPrefix(
   call: StoreCall,
   progress: InvalidationProgress | undefined,
 ): Promise<void> {
-  const { replicas } = context
+  const { servers } = context
   // An unreachable server may hold the only copy of an entry, so it must be scanned when it recovers.
-  const away = new Set<Replica>()
-  const { time } = replicas
+  const away = new Set<Server>()
+  const { time } = servers
   const start = { at: time.clock.now(), version: time.isKnown ? time.nextVersion() : undefined }
-  const onMissed = (replica: Replica): void => {
-    if (!away.has(replica)) queueOn(replicas, replica, space, prefix, start)
-    away.add(replica)
+  const onMissed = (server: Server): void => {
+    if (!away.has(server)) queueOn(servers, server, space, prefix, start)
+    away.add(server)
   }
   const remove = async (name: string, hasStrayCopy: boolean, step: OperationContext): Promise<void> => {
     const isWanted = (found: RedisLookup): boolean | Promise<boolean> =>
       needsTombstone(space, name, found, away.size > 0 || hasStrayCopy) ||
-      mayHideValue(replicas, space, name, found, step)
+      mayHideValue(servers, space, name, found, step)
     if (await removeEntry(context, space, name, step, isWanted)) onDeleted(name)
   }
-  const walk = async (visit: ReturnType<InvalidationProgress['beginWalk']>): Promise<ReadonlySet<Replica>> => {
+  const walk = async (visit: ReturnType<InvalidationProgress['beginWalk']>): Promise<ReadonlySet<Server>> => {
     const seen = new Set<string>()
-    for await (const { replica, keys } of scan(
-      replicas,
+    for await (const { server, keys } of scan(
+      servers,
       space.patternOf(prefix),
-      () => replicas.nextStepOf(call),
+      () => servers.nextStepOf(call),
       onMissed,
     )) {
       // A fallback server or former owner isn't read, but may still hand its copy to the key's replicas.
-      const isStray = (name: string): boolean => !replicas.routing.routeOf(name).owners.includes(replica)
+      const isStray = (name: string): boolean => !servers.routing.routeOf(name).owners.includes(server)
       const listed = [...new Set(keys.flatMap((key) => space.nameOf(key) ?? []))]
       const names = listed.filter((name) => !seen.has(name) || isStray(name))
       // Deduplicating only pays off with multiple standalone servers, where the scan returns an entry once per replica.
-      if (replicas.all.length > 1) for (const name of names) seen.add(name)
-      if (!replicas.lists.isUsable) await replicas.lists.whenUsable(replicas.nextStepOf(call).deadline)
-      const step = replicas.nextStepOf(call)
+      if (servers.all.length > 1) for (const name of names) seen.add(name)
+      if (!servers.lists.isUsable) await servers.lists.whenUsable(servers.nextStepOf(call).deadline)
+      const step = servers.nextStepOf(call)
       await Promise.all(names.map((name) => visit(name, () => remove(name, isStray(name), step))))
     }
     return away
@@ -79,43 +79,43 @@ export async function deleteByPrefix(
   const missed = { away, onMissed }
   let lease: ScanLease | undefined
   try {
-    const first = replicas.callOf(call)
-    await replicas.readiness.waitToInvalidate(first)
-    lease = new ScanLease(replicas, space, prefix)
-    await updateLease(replicas, lease, 'hold', first, missed)
+    const first = servers.callOf(call)
+    await servers.readiness.waitToInvalidate(first)
+    lease = new ScanLease(servers, space, prefix)
+    await updateLease(servers, lease, 'hold', first, missed)
     // A server that hangs may have used up the first step's time.
-    await fenceLoads(replicas, space, prefix, away.size > 0 ? replicas.nextStepOf(call) : first, missed)
+    await fenceLoads(servers, space, prefix, away.size > 0 ? servers.nextStepOf(call) : first, missed)
     lease.markVisible()
     const visit = progress?.beginWalk() ?? ((_name, run) => run())
     const id = `${call.timeout} ${call.consistency} ${space.keyOf(prefix)}`
     // A signal must only stop its own call.
     const unscanned = await (call.signal ? walk(visit) : context.walks.run(id, () => walk(visit)))
-    for (const replica of unscanned) onMissed(replica)
+    for (const server of unscanned) onMissed(server)
     // While the scan is listed, other clients' commits may delete entries for it, so that must end before the call does.
-    await updateLease(replicas, lease, 'end', replicas.nextStepOf({ ...call, signal: undefined }), missed)
+    await updateLease(servers, lease, 'end', servers.nextStepOf({ ...call, signal: undefined }), missed)
   } catch (error) {
     void lease?.end()
     // Other operations aren't queued again after a quorum error, because the servers that responded have applied them.
     // Here the error aborts the scan, so every server needs a retry.
     const isUnfinished = isDeliverableLater(error) || error instanceof CacheQuorumError
-    if (isUnfinished) for (const replica of replicas.all) onMissed(replica)
+    if (isUnfinished) for (const server of servers.all) onMissed(server)
     throw error
   }
   if (away.size === 0) return
   // A server that the call missed may have received a renewal of the lease.
   void lease.end(undefined, [...away])
-  const storedOn = replicas.all.filter((replica) => !away.has(replica))
-  const partialWrite = { lacking: [...away], storedOn, needed: storedOn.length, time: replicas.time.now() }
-  await replicas.notePublisher.leave(partialWrite, replicas.nextStepOf(call))
+  const storedOn = servers.all.filter((server) => !away.has(server))
+  const partialWrite = { lacking: [...away], storedOn, needed: storedOn.length, time: servers.time.now() }
+  await servers.notePublisher.leave(partialWrite, servers.nextStepOf(call))
   // Until then, the retry couldn't tell other clients' writes from those before this call.
-  await replicas.timers.pause(Math.max(0, start.at + 2 * MAX_DISAGREEMENT - time.clock.now()))
-  const { isStrict, write } = replicas.callOf(call).quorums
+  await servers.timers.pause(Math.max(0, start.at + 2 * MAX_DISAGREEMENT - time.clock.now()))
+  const { isStrict, write } = servers.callOf(call).quorums
   const hasSeenEveryEntry = isStrict && away.size < write
   // The CLI reports the servers that it has missed itself.
-  if (!hasSeenEveryEntry && !replicas.deps.isVisitor) throw unscannedError([...away])
+  if (!hasSeenEveryEntry && !servers.deps.isVisitor) throw unscannedError([...away])
 }
 
-function unscannedError(servers: readonly Replica[]): CacheError {
+function unscannedError(servers: readonly Server[]): CacheError {
   const { id: node, failure: cause } = servers[0]!
   const text = `deleteByPrefix could not scan ${servers.map(({ id }) => id).join(', ')}, which may hold the only copy of an entry; it has deleted the other servers' entries, and will finish when it reconnects, so keep this process running, repeat the call later, or use deleteByTag`
   return new CacheConnectionError(text, { code: 'UNCONFIRMED', node, cause })
@@ -139,7 +139,7 @@ function needsTombstone(space: KeySpace, name: string, { record, error }: RedisL
  * leaves no note if it came from `mtaio del`, or if its process exited first.
  */
 async function mayHideValue(
-  replicas: ReplicaSet,
+  servers: ServerSet,
   space: KeySpace,
   name: string,
   found: RedisLookup,
@@ -150,20 +150,20 @@ async function mayHideValue(
   const key = space.keyOf(name)
   const request = { space, name, key, isHeaderOnly: true, skipsRepair: true }
   const { responses } =
-    found.responses.length < replicationFactor ? await readRecord(replicas, request, askingAll(call)) : found
+    found.responses.length < replicationFactor ? await readRecord(servers, request, askingAll(call)) : found
   const values = responses.flatMap(({ record }) => (record === undefined || isTombstone(record) ? [] : [record]))
   if (values.some((record) => belongsToAnotherCache(space, key, record))) return false
   return values.length > 0 || responses.length < replicationFactor
 }
 
 function updateLease(
-  replicas: ReplicaSet,
+  servers: ServerSet,
   lease: ScanLease,
   update: 'hold' | 'end',
   call: OperationContext,
   missed: MissedServers,
 ): Promise<void> {
-  return sendToServers(replicas, call, missed, (replica) => lease[update](call.deadline, [replica]))
+  return sendToServers(servers, call, missed, (server) => lease[update](call.deadline, [server]))
 }
 
 /**
@@ -171,7 +171,7 @@ function updateLease(
  * `deleteByPrefix` calls. Servers that miss it receive it when they recover.
  */
 function fenceLoads(
-  replicas: ReplicaSet,
+  servers: ServerSet,
   space: KeySpace,
   prefix: string,
   call: OperationContext,
@@ -179,10 +179,10 @@ function fenceLoads(
 ): Promise<void> {
   // Use the same sequence number on all servers, so that a load that saw this deletion on one recognizes it on the
   // others.
-  const number = replicas.time.now() * 1000
-  const fence = (replica: Replica): Promise<CacheError | undefined> =>
-    fenceLoadsOn(replicas, replica, space, prefix, number, call)
-  return sendToServers(replicas, call, missed, fence)
+  const number = servers.time.now() * 1000
+  const fence = (server: Server): Promise<CacheError | undefined> =>
+    fenceLoadsOn(servers, server, space, prefix, number, call)
+  return sendToServers(servers, call, missed, fence)
 }
 
 /**
@@ -193,53 +193,53 @@ function fenceLoads(
  * @throws CacheError if too few servers remain
  */
 async function sendToServers(
-  replicas: ReplicaSet,
+  servers: ServerSet,
   call: OperationContext,
   { away, onMissed }: MissedServers,
-  send: (replica: Replica) => Promise<CacheError | undefined>,
+  send: (server: Server) => Promise<CacheError | undefined>,
 ): Promise<void> {
   const { read, write, isStrict } = call.quorums
-  const needed = isStrict ? replicas.all.length - Math.min(read, write) + 1 : 1
-  const remaining = replicas.all.filter((replica) => !away.has(replica))
+  const needed = isStrict ? servers.all.length - Math.min(read, write) + 1 : 1
+  const remaining = servers.all.filter((server) => !away.has(server))
   const errors = new Map<string, CacheError>()
-  const sendTo = async (replica: Replica): Promise<void> => {
+  const sendTo = async (server: Server): Promise<void> => {
     try {
-      if (!replica.isUp && needed === 1 && remaining.some(({ isUp }) => isUp)) throw replica.failure
+      if (!server.isUp && needed === 1 && remaining.some(({ isUp }) => isUp)) throw server.failure
       const maxWaitWhileDown = remaining.length > needed ? 0 : call.maxWaitWhileDown
-      await tryServersInOrder(replicas, [replica], { ...call, maxWaitWhileDown }, send)
+      await tryServersInOrder(servers, [server], { ...call, maxWaitWhileDown }, send)
     } catch (error) {
-      errors.set(replica.id, error as CacheError)
-      onMissed(replica)
+      errors.set(server.id, error as CacheError)
+      onMissed(server)
     }
   }
   await Promise.all(remaining.map(sendTo))
   const done = remaining.length - errors.size
   if (done >= needed) return
-  throw quorumError(replicas, `deleteByPrefix reached only ${done} of ${needed} required servers`, needed, done, errors)
+  throw quorumError(servers, `deleteByPrefix reached only ${done} of ${needed} required servers`, needed, done, errors)
 }
 
 /**
  * Queues a `deleteByPrefix` for a server that missed it, to run when the server recovers. Entries written after
  * the call began are kept.
  */
-function queueOn(replicas: ReplicaSet, replica: Replica, space: KeySpace, prefix: string, began: CallStart): void {
-  const cutoff = new RetryCutoff(replicas, began, began.at)
+function queueOn(servers: ServerSet, server: Server, space: KeySpace, prefix: string, began: CallStart): void {
+  const cutoff = new RetryCutoff(servers, began, began.at)
   const start = space.keyOf(prefix)
-  const callNow = (): OperationContext => ({ ...replicas.backgroundCall(), maxWaitWhileDown: 0 })
+  const callNow = (): OperationContext => ({ ...servers.backgroundCall(), maxWaitWhileDown: 0 })
   const remove = async (key: string): Promise<void> => {
-    const header = await readHeaderDirectly(replica, key, callNow())
+    const header = await readHeaderDirectly(server, key, callNow())
     if (belongsToAnotherCache(space, key, header)) return
-    const error = await cutoff.deleteOn(replica, key)
+    const error = await cutoff.deleteOn(server, key)
     if (error !== undefined) throw error
     const name = space.nameOf(key)
     if (name !== undefined && header !== null && !isTombstone(header))
-      await repeatOnOtherOwners(replicas, replica, space, name, cutoff)
+      await repeatOnOtherOwners(servers, server, space, name, cutoff)
   }
   const send = async (): Promise<CacheError | undefined> => {
     try {
-      const unfenced = await fenceLoadsOn(replicas, replica, space, prefix, replicas.time.now() * 1000, callNow())
+      const unfenced = await fenceLoadsOn(servers, server, space, prefix, servers.time.now() * 1000, callNow())
       if (unfenced !== undefined) return unfenced
-      for await (const keys of scanServer(replicas, replica, space.patternOf(prefix), callNow)) {
+      for await (const keys of scanServer(servers, server, space.patternOf(prefix), callNow)) {
         await Promise.all(keys.map(remove))
       }
       return undefined
@@ -247,7 +247,7 @@ function queueOn(replicas: ReplicaSet, replica: Replica, space: KeySpace, prefix
       return error as CacheError
     }
   }
-  replica.retryQueue.add({
+  server.retryQueue.add({
     id: `${space.prefixLog}:${prefix}`,
     beganAt: began.at,
     space,

@@ -19,12 +19,12 @@ import {
   type Version,
   writerOf,
 } from '../../format/version.js'
-import { MAX_DISAGREEMENT, MAX_LEAD } from '../../per-server/clock/cluster-clock.js'
+import { MAX_DISAGREEMENT, MAX_LEAD } from '../../per-server/clock/shared-clock.js'
 import { versionOfFailure } from '../../per-server/clock/version-of-failure.js'
 import { buildTombstoneWrite } from '../../per-server/record-writes.js'
-import type { Replica } from '../../per-server/replica.js'
+import type { Server } from '../../per-server/server.js'
 import type { Failure, Write, WriteOutcome } from '../../per-server/write.js'
-import type { ReplicaSet } from '../replica-set.js'
+import type { ServerSet } from '../server-set.js'
 
 /**
  * A deletion or invalidation is resent if the server reports a newer version. That doesn't keep happening, so a few
@@ -59,19 +59,19 @@ export class RetryCutoff {
    *   operation such as `deleteByPrefix`, pass its start time, so that the retry keeps entries written while it ran.
    */
   constructor(
-    private readonly replicas: ReplicaSet,
-    start: CallStart = { at: replicas.time.clock.now() },
-    failedAt = Math.max(start.at, replicas.time.clock.now() - MAX_DISAGREEMENT),
+    private readonly servers: ServerSet,
+    start: CallStart = { at: servers.time.clock.now() },
+    failedAt = Math.max(start.at, servers.time.clock.now() - MAX_DISAGREEMENT),
   ) {
     this.#start = start
     this.#failedAt = failedAt
-    this.#inFlight = replicas.newestFailedWrite
+    this.#inFlight = servers.newestFailedWrite
     // Add 1 ms to also exceed versions that are exactly `MAX_LEAD` ms ahead and have a higher tie-breaking counter.
-    this.limit = versionOfFailure(replicas.time, leadLeftSince(replicas, start) + 1)
+    this.limit = versionOfFailure(servers.time, leadLeftSince(servers, start) + 1)
   }
 
-  async sendTo(replica: Replica, make: (version: Version) => Write): Promise<WriteOutcome | Failure> {
-    const { time, random } = this.replicas.deps
+  async sendTo(server: Server, make: (version: Version) => Write): Promise<WriteOutcome | Failure> {
+    const { time, random } = this.servers.deps
     const failedAt = Math.floor(time.timeAt(this.#failedAt))
     // Put a random client ID in the version, so that it differs on each delivery attempt. If an invalidation repeated
     // its version, the server would ignore it as a duplicate, without reporting newer records.
@@ -80,7 +80,7 @@ export class RetryCutoff {
     // deletion or invalidation. Use the highest allowed version to prevent that.
     if (this.#inFlight !== undefined && timeOf(this.#inFlight) > failedAt) version = this.limit()
     for (let attempt = 1; ; attempt++) {
-      const outcome = await replica.apply(make(version))
+      const outcome = await server.apply(make(version))
       if ('error' in outcome || attempt === MAX_ATTEMPTS) return outcome
       if (outcome.kind !== 'newer') return outcome
       const next = this.#versionAgainst(outcome.version, failedAt, attempt)
@@ -89,9 +89,9 @@ export class RetryCutoff {
     }
   }
 
-  /** Writes a tombstone for the key to one replica. Resolves to an error on failure. */
-  async deleteOn(replica: Replica, key: string): Promise<CacheError | undefined> {
-    const outcome = await this.sendTo(replica, (version) => buildTombstoneWrite(key, version))
+  /** Writes a tombstone for the key to one server. Resolves to an error on failure. */
+  async deleteOn(server: Server, key: string): Promise<CacheError | undefined> {
+    const outcome = await this.sendTo(server, (version) => buildTombstoneWrite(key, version))
     return 'error' in outcome ? outcome.error : undefined
   }
 
@@ -103,7 +103,7 @@ export class RetryCutoff {
    */
   #versionAgainst(newer: Version, failedAt: number, attempt: number): Version {
     const limit = this.limit()
-    const { writer } = this.replicas.time
+    const { writer } = this.servers.time
     if (compareVersions(newer, limit) > 0) return limit
     if (this.#isLater(newer, failedAt)) return makeVersion(timeOf(newer) - 1, MAX_COUNTER, writer)
     // A higher version than necessary could outrank a later write that only another replica has. But a small step
@@ -114,7 +114,7 @@ export class RetryCutoff {
 
   /** Whether a version was provably created after the call began, and isn't from before the cutoff time. */
   #isLater(version: Version, failedAt: number): boolean {
-    const { time } = this.replicas
+    const { time } = this.servers
     const start = this.#start
     if (start.version !== undefined && writerOf(version) === time.writer)
       return compareVersions(version, start.version) > 0
@@ -128,6 +128,6 @@ export class RetryCutoff {
  * Returns how far in the future a version from before a call can still be, in ms. After a long call, it's slightly
  * negative, which spares later writes from clients whose clocks are behind.
  */
-export function leadLeftSince({ time }: ReplicaSet, start: CallStart): number {
+export function leadLeftSince({ time }: ServerSet, start: CallStart): number {
   return Math.max(-MAX_DISAGREEMENT, start.at + MAX_LEAD - time.clock.now())
 }

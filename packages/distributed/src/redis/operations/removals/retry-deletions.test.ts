@@ -6,20 +6,20 @@ const tick = () => new Promise(setImmediate)
 
 /** Starts a retry queue delivery that never ends. The test completes each step. */
 function beginDelivery() {
-  const { replicas, clock } = new ScriptedNodes(['a'])
-  const server = replicas.all[0]!
+  const { servers, clock } = new ScriptedNodes(['a'])
+  const server = servers.all[0]!
   const steps: ((error: undefined) => void)[] = []
   server.retryQueue.add({ id: 'scan', isUnfinished: true, send: () => new Promise((end) => steps.push(end)) })
   vi.spyOn(server, 'prepareDelivery').mockReturnValue(undefined)
   server.retryQueue.deliver()
-  return { replicas, clock, server, steps }
+  return { servers, clock, server, steps }
 }
 
 describe('a closing cache', () => {
   it('waits for the retry queue as long as delivery makes progress', async () => {
-    const { replicas, clock, steps } = beginDelivery()
+    const { servers, clock, steps } = beginDelivery()
     const onEnd = vi.fn()
-    void finishDeliveries(replicas)!.then(onEnd)
+    void finishDeliveries(servers)!.then(onEnd)
     for (let step = 0; step < 10; step++) {
       steps[step]!(undefined)
       await tick()
@@ -33,8 +33,8 @@ describe('a closing cache', () => {
   })
 
   it('does not wait for a server that is down', () => {
-    const { replicas, server } = beginDelivery()
+    const { servers, server } = beginDelivery()
     server.isUp = false
-    expect(finishDeliveries(replicas)).toBeUndefined()
+    expect(finishDeliveries(servers)).toBeUndefined()
   })
 })

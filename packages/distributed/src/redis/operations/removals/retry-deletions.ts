@@ -10,9 +10,9 @@ import { sendInBackground } from '../../per-server/commands/send-in-background.j
 import { MAX_MISSED_WRITES } from '../../per-server/health/retry-queue.js'
 import type { OperationContext } from '../../per-server/operation-context.js'
 import type { RedisLookup } from '../../per-server/redis-lookup.js'
-import type { Replica } from '../../per-server/replica.js'
+import type { Server } from '../../per-server/server.js'
 import { isOutOfSpace, isTransient, mayEventuallySucceed } from '../../transport/errors.js'
-import type { ReplicaSet } from '../replica-set.js'
+import type { ServerSet } from '../server-set.js'
 import { makeLastAttempt, reportLostRemovals, undeliveredRemovals } from './last-attempt.js'
 import { RetryCutoff } from './retry-cutoff.js'
 
@@ -36,7 +36,7 @@ export function isQueuedByOutage(error: unknown): boolean {
 
 /** Queues a deletion that has failed, if it can be delivered later. */
 export function queueDeletion(
-  replicas: ReplicaSet,
+  servers: ServerSet,
   space: KeySpace,
   name: string,
   error: unknown,
@@ -44,13 +44,13 @@ export function queueDeletion(
 ): void {
   if (!isDeliverableLater(error)) return
   const key = space.keyOf(name)
-  const { time, deps } = replicas
+  const { time, deps } = servers
   const waited = Math.max(0, deps.clock.now() - (call.startedAt ?? Number.POSITIVE_INFINITY))
   // The call may have waited for this client's earlier writes to the key, but later ones are still waiting for it.
   const version = time.isKnown ? time.nextVersion() : undefined
-  const cutoff = new RetryCutoff(replicas, { at: time.clock.now() - waited, version })
-  for (const replica of replicas.routing.routeOf(name).owners) {
-    replica.retryQueue.add({ id: key, lane: 'failed', send: () => cutoff.deleteOn(replica, key) })
+  const cutoff = new RetryCutoff(servers, { at: time.clock.now() - waited, version })
+  for (const server of servers.routing.routeOf(name).owners) {
+    server.retryQueue.add({ id: key, lane: 'failed', send: () => cutoff.deleteOn(server, key) })
   }
 }
 
@@ -59,55 +59,50 @@ export function queueDeletion(
  * lack. Other clients aren't told that those replicas missed a write, because they would then discard every entry that
  * only those replicas hold, including sessions.
  */
-export function queueForUnreachableOwners(
-  replicas: ReplicaSet,
-  space: KeySpace,
-  name: string,
-  found: RedisLookup,
-): void {
-  const { owners } = replicas.routing.routeOf(name)
+export function queueForUnreachableOwners(servers: ServerSet, space: KeySpace, name: string, found: RedisLookup): void {
+  const { owners } = servers.routing.routeOf(name)
   // A read can stop as soon as it finds a record, so a healthy replica without a response may simply not have been
   // queried.
-  const wasSkipped = (owner: Replica): boolean => found.record !== undefined && owner.isAvailable
+  const wasSkipped = (owner: Server): boolean => found.record !== undefined && owner.isAvailable
   const unreachable = owners.filter((owner) => found.responseFrom(owner) === undefined && !wasSkipped(owner))
   if (unreachable.length === 0) return
   const key = space.keyOf(name)
-  const cutoff = new RetryCutoff(replicas)
-  for (const replica of unreachable) {
+  const cutoff = new RetryCutoff(servers)
+  for (const server of unreachable) {
     const send = async (): Promise<CacheError | undefined> => {
-      const hadRecord = await mayHaveRecord(replica, key)
-      const error = await cutoff.deleteOn(replica, key)
+      const hadRecord = await mayHaveRecord(server, key)
+      const error = await cutoff.deleteOn(server, key)
       // Repeat the deletion on the other replicas only if this one had a record. Otherwise, a replica that's out of
       // memory would gain a tombstone for every new key that it rejected.
       if (error !== undefined || !hadRecord) return error
-      await repeatOnOtherOwners(replicas, replica, space, name, cutoff)
+      await repeatOnOtherOwners(servers, server, space, name, cutoff)
       return undefined
     }
-    replica.retryQueue.add({ id: key, lane: 'failed', send })
+    server.retryQueue.add({ id: key, lane: 'failed', send })
   }
 }
 
 /**
- * Repeats a deletion that `replica` has received late on the key's other replicas, because another client's read repair
+ * Repeats a deletion that `server` has received late on the key's other replicas, because another client's read repair
  * may have copied the stale value there.
  */
 export async function repeatOnOtherOwners(
-  replicas: ReplicaSet,
-  replica: Replica,
+  servers: ServerSet,
+  server: Server,
   space: KeySpace,
   name: string,
   cutoff: RetryCutoff,
 ): Promise<void> {
   const key = space.keyOf(name)
-  const repeatOn = async (owner: Replica): Promise<void> => {
-    if (!owner.isUp || (await cutoff.deleteOn(owner, key)) !== undefined) queueTombstone(replicas, owner, key, cutoff)
+  const repeatOn = async (owner: Server): Promise<void> => {
+    if (!owner.isUp || (await cutoff.deleteOn(owner, key)) !== undefined) queueTombstone(servers, owner, key, cutoff)
   }
-  const { owners } = replicas.routing.routeOf(name)
-  await Promise.all(owners.filter((owner) => owner !== replica).map(repeatOn))
+  const { owners } = servers.routing.routeOf(name)
+  await Promise.all(owners.filter((owner) => owner !== server).map(repeatOn))
 }
 
-async function mayHaveRecord(replica: Replica, key: string): Promise<boolean> {
-  const { reply } = await sendInBackground(replica, ['GETRANGE', key, '0', '0'])
+async function mayHaveRecord(server: Server, key: string): Promise<boolean> {
+  const { reply } = await sendInBackground(server, ['GETRANGE', key, '0', '0'])
   return !(reply instanceof Uint8Array) || reply.length > 0
 }
 
@@ -117,10 +112,10 @@ async function mayHaveRecord(replica: Replica, key: string): Promise<boolean> {
  *
  * @param earlier - the original deletion, whose cutoff time is reused so that newer values survive
  */
-export function queueTombstone(replicas: ReplicaSet, replica: Replica, key: string, earlier?: RetryCutoff): void {
-  if (replica.retryQueue.size >= MAX_MISSED_WRITES / 2) return
-  const cutoff = earlier ?? new RetryCutoff(replicas)
-  replica.retryQueue.add({ id: `tombstone of ${key}`, send: () => cutoff.deleteOn(replica, key) })
+export function queueTombstone(servers: ServerSet, server: Server, key: string, earlier?: RetryCutoff): void {
+  if (server.retryQueue.size >= MAX_MISSED_WRITES / 2) return
+  const cutoff = earlier ?? new RetryCutoff(servers)
+  server.retryQueue.add({ id: `tombstone of ${key}`, send: () => cutoff.deleteOn(server, key) })
 }
 
 /**
@@ -128,25 +123,25 @@ export function queueTombstone(replicas: ReplicaSet, replica: Replica, key: stri
  * deliveries in progress to reachable servers. A delivery can include a long scan, so that wait only times out if
  * progress stops. Returns `undefined` if there's nothing to wait for.
  */
-export function finishDeliveries(replicas: ReplicaSet): Promise<unknown> | undefined {
-  const { all, timers, deps } = replicas
+export function finishDeliveries(servers: ServerSet): Promise<unknown> | undefined {
+  const { all, timers, deps } = servers
   // A server that has just restarted only gets the recent removals once there's a new connection.
   const reconnects = all.flatMap(({ recentRemovals }) => recentRemovals.reconnectIfDue() ?? [])
   // The last attempt for failed removals reconnects anyway.
-  if (reconnects.length === 0 || undeliveredRemovals(replicas).count > 0) return finishQueues(replicas)
+  if (reconnects.length === 0 || undeliveredRemovals(servers).count > 0) return finishQueues(servers)
   const reconnected = timers.until(deps.clock.now() + LAST_ATTEMPT, Promise.all(reconnects), undefined)
-  return reconnected.then(() => finishQueues(replicas))
+  return reconnected.then(() => finishQueues(servers))
 }
 
-function finishQueues(replicas: ReplicaSet): Promise<unknown> | undefined {
-  const { all, timers, deps } = replicas
-  const { servers: owed } = undeliveredRemovals(replicas)
-  const isReceiving = ({ isUp, retryQueue }: Replica): boolean => isUp && retryQueue.isDelivering
-  const finish = async (replica: Replica): Promise<void> => {
-    const { retryQueue } = replica
-    const wasReceiving = isReceiving(replica)
+function finishQueues(servers: ServerSet): Promise<unknown> | undefined {
+  const { all, timers, deps } = servers
+  const { servers: owed } = undeliveredRemovals(servers)
+  const isReceiving = ({ isUp, retryQueue }: Server): boolean => isUp && retryQueue.isDelivering
+  const finish = async (server: Server): Promise<void> => {
+    const { retryQueue } = server
+    const wasReceiving = isReceiving(server)
     const progressBefore = retryQueue.progress
-    if (owed.includes(replica)) await makeLastAttempt(replicas, replica)
+    if (owed.includes(server)) await makeLastAttempt(servers, server)
     if (!wasReceiving && retryQueue.progress === progressBefore) return
     let seen: number | undefined
     while (retryQueue.isDelivering && retryQueue.progress !== seen) {
@@ -154,8 +149,8 @@ function finishQueues(replicas: ReplicaSet): Promise<unknown> | undefined {
       await timers.until(deps.clock.now() + CLOSING_PATIENCE, retryQueue.flush(), undefined)
     }
   }
-  const awaited = all.filter((replica) => isReceiving(replica) || owed.includes(replica))
-  return awaited.length === 0 ? undefined : Promise.all(awaited.map(finish)).then(() => reportLostRemovals(replicas))
+  const awaited = all.filter((server) => isReceiving(server) || owed.includes(server))
+  return awaited.length === 0 ? undefined : Promise.all(awaited.map(finish)).then(() => reportLostRemovals(servers))
 }
 
 /**
@@ -166,7 +161,7 @@ function finishQueues(replicas: ReplicaSet): Promise<unknown> | undefined {
  * @param closingSince - when `close` was called, in ms on the monotonic clock
  */
 export function finishTransfers(
-  { transfers, timers, deps }: ReplicaSet,
+  { transfers, timers, deps }: ServerSet,
   closingSince: number,
 ): Promise<void> | undefined {
   const finished = transfers.finish()
@@ -179,7 +174,7 @@ export function finishTransfers(
  *
  * @param droppedBefore - the number of transfers that had been dropped when `close` was called
  */
-export function reportUnfinishedTransfers({ transfers, deps }: ReplicaSet, droppedBefore: number): void {
+export function reportUnfinishedTransfers({ transfers, deps }: ServerSet, droppedBefore: number): void {
   if (transfers.isEmpty && transfers.dropped === droppedBefore) return
   const text =
     'the cache closed before it could copy all the values that a server missed, so some entries may lack a replica; run repair() from another client once all servers are healthy'

@@ -20,13 +20,13 @@ import { newest, type Version } from '../../format/version.js'
 import type { MissedWrite } from '../../per-server/health/retry-queue.js'
 import type { OperationContext } from '../../per-server/operation-context.js'
 import { buildHardDelete, buildTombstoneWrite } from '../../per-server/record-writes.js'
-import type { Replica } from '../../per-server/replica.js'
+import type { Server } from '../../per-server/server.js'
 import type { ClearProgress } from '../../per-server/slot-strategy.js'
 import { requestResync } from '../../replication/missed-write-notes/resync.js'
 import { concernsCommand, isForbidden } from '../../transport/errors.js'
-import type { ReplicaSet } from '../replica-set.js'
 import { scanServer } from '../scans/scan.js'
 import { belongsToAnotherCache, readHeaderDirectly } from '../scans/scanned-keys.js'
+import type { ServerSet } from '../server-set.js'
 import { fenceLoadsOn } from './load-fences.js'
 import { RetryCutoff } from './retry-cutoff.js'
 
@@ -91,10 +91,10 @@ export class RetryQueueOverflow implements MissedWrite {
   readonly #waitingResyncs = new Set<RetryQueueOverflow>()
 
   constructor(
-    private readonly replicas: ReplicaSet,
-    private readonly replica: Replica,
+    private readonly servers: ServerSet,
+    private readonly server: Server,
   ) {
-    this.id = `lost writes of ${replica.id}`
+    this.id = `lost writes of ${server.id}`
   }
 
   get isUnfinished(): boolean {
@@ -106,16 +106,16 @@ export class RetryQueueOverflow implements MissedWrite {
    * the affected entries when the server recovers.
    */
   makeRoom(): void {
-    const { retryQueue } = this.replica
+    const { retryQueue } = this.server
     const groupOf = (write: MissedWrite): string => {
       const reach = this.#reachOf(write)
       return `${reach?.kind} ${write.version === undefined} ${reach?.path}`
     }
     const droppable = retryQueue.list().filter((write) => !(write instanceof RetryQueueOverflow))
-    const change = new RetryCutoff(this.replicas)
+    const change = new RetryCutoff(this.servers)
     for (const write of [...groupsToDrop(droppable, groupOf).values()].flat()) {
       retryQueue.remove(write)
-      if (!this.replicas.deps.isVisitor) this.#noteLoss(write, change)
+      if (!this.servers.deps.isVisitor) this.#noteLoss(write, change)
     }
     if (this.#losses.size + this.#clears.size > MAX_LOST_NAMESPACES) {
       this.#losses.clear()
@@ -126,7 +126,7 @@ export class RetryQueueOverflow implements MissedWrite {
   }
 
   concerns(key: string): boolean {
-    const entry = parseKey(this.replicas.deps.root, key)
+    const entry = parseKey(this.servers.deps.root, key)
     if (entry === undefined) return false
     if (this.#isLost(key, this.#losses.get(entry.path))) return true
     const names = entry.path.split('/')
@@ -162,12 +162,12 @@ export class RetryQueueOverflow implements MissedWrite {
    * queue, so it's retried on failure, and other clients keep being told that the server is behind until it succeeds.
    */
   #queueResync(): void {
-    const { replicas, replica } = this
-    if (!replica.isReplicated || !replicas.all.includes(replica)) return
-    for (const write of replicas.all.flatMap(({ retryQueue }) => retryQueue.list())) {
+    const { servers, server } = this
+    if (!server.isReplicated || !servers.all.includes(server)) return
+    for (const write of servers.all.flatMap(({ retryQueue }) => retryQueue.list())) {
       if (write instanceof RetryQueueOverflow && write.#isUnsafeSource) return void write.#waitingResyncs.add(this)
     }
-    replica.retryQueue.add({ id: `resync of ${replica.id}`, send: () => requestResync(replicas, replica) })
+    server.retryQueue.add({ id: `resync of ${server.id}`, send: () => requestResync(servers, server) })
   }
 
   /**
@@ -182,7 +182,7 @@ export class RetryQueueOverflow implements MissedWrite {
   /** Returns `undefined` for a write that removes no entry, such as the release of a lease. */
   #reachOf({ id, space }: MissedWrite): Reach | undefined {
     if (space !== undefined) return { kind: 'entries', path: space.names.join('/') }
-    const parsed = parseKey(this.replicas.deps.root, id)
+    const parsed = parseKey(this.servers.deps.root, id)
     if (parsed?.kind === 'entry') return { kind: 'key', path: parsed.path }
     return parsed && { kind: parsed.kind === 'clear' ? 'clear' : 'entries', path: parsed.path }
   }
@@ -201,7 +201,7 @@ export class RetryQueueOverflow implements MissedWrite {
       change,
       version: newest(earlier?.version, write.version),
       concernsAllKeys: earlier?.concernsAllKeys || reach.kind !== 'key',
-      slots: this.replicas.slotStrategy.withLostKey(earlier?.slots, reach.kind === 'key' ? write.id : undefined),
+      slots: this.servers.slotStrategy.withLostKey(earlier?.slots, reach.kind === 'key' ? write.id : undefined),
       // A queued write without a version wasn't stored by any server, so other replicas may still hold the stale value.
       needsTombstones: earlier?.needsTombstones || write.version === undefined,
       hasParents: earlier?.hasParents || write.isLast === true,
@@ -229,16 +229,15 @@ export class RetryQueueOverflow implements MissedWrite {
     for (const [path, loss] of losses) {
       // If more of this namespace's writes were dropped in the meantime, it needs another scan.
       if (this.#losses.get(path) !== loss) continue
-      if (loss.hasParents)
-        this.#losses.set(path, { ...loss, change: new RetryCutoff(this.replicas), hasParents: false })
+      if (loss.hasParents) this.#losses.set(path, { ...loss, change: new RetryCutoff(this.servers), hasParents: false })
       else this.#losses.delete(path)
     }
   }
 
   async #forget(path: string, progress: ClearProgress): Promise<void> {
-    const { slotStrategy } = this.replicas
+    const { slotStrategy } = this.servers
     const space = this.#spaceAt(path)
-    throwUnlessHopeless(await slotStrategy.forgetOn(this.replica, space, progress))
+    throwUnlessHopeless(await slotStrategy.forgetOn(this.server, space, progress))
     if (this.#clears.get(path) === progress) this.#clears.delete(path)
   }
 
@@ -247,9 +246,9 @@ export class RetryQueueOverflow implements MissedWrite {
    * haven't been stored yet.
    */
   async #fenceLoads(space: KeySpace): Promise<void> {
-    const { replicas, replica } = this
+    const { servers, server } = this
     const call = this.#call()
-    throwUnlessHopeless(await fenceLoadsOn(replicas, replica, space, '', replicas.time.now() * 1000, call))
+    throwUnlessHopeless(await fenceLoadsOn(servers, server, space, '', servers.time.now() * 1000, call))
   }
 
   /**
@@ -265,7 +264,7 @@ export class RetryQueueOverflow implements MissedWrite {
     const endStep = async (): Promise<void> => {
       for (const error of await Promise.all(pages.splice(0))) throwUnlessHopeless(error)
     }
-    for await (const keys of scanServer(this.replicas, this.replica, pattern, this.#call)) {
+    for await (const keys of scanServer(this.servers, this.server, pattern, this.#call)) {
       pages.push(this.#removeLostAmong(keys, losses))
       if (pages.length < PAGES_PER_STEP) continue
       await endStep()
@@ -285,16 +284,16 @@ export class RetryQueueOverflow implements MissedWrite {
   }
 
   async #removeIfLost(key: string, losses: ReadonlyMap<string, Loss>): Promise<void> {
-    const { replicas, replica } = this
-    const entry = parseKey(replicas.deps.root, key)
+    const { servers, server } = this
+    const entry = parseKey(servers.deps.root, key)
     if (entry?.kind !== 'entry') return
     const loss = losses.get(entry.path)
     if (loss === undefined || !this.#isLost(key, loss)) return
-    const header = await readHeaderDirectly(replica, key, this.#call())
+    const header = await readHeaderDirectly(server, key, this.#call())
     if (header === null || belongsToAnotherCache(this.#spaceAt(entry.path), key, header)) return
     if (hasVersion(header) && isTombstone(header)) return
     const make = loss.needsTombstones ? buildTombstoneWrite : buildHardDelete
-    const outcome = await loss.change.sendTo(replica, (version) => make(key, newest(version, loss.version)!))
+    const outcome = await loss.change.sendTo(server, (version) => make(key, newest(version, loss.version)!))
     if ('error' in outcome) throw outcome.error
   }
 
@@ -309,10 +308,10 @@ export class RetryQueueOverflow implements MissedWrite {
   }
 
   #spaceAt(path: string): KeySpace {
-    return spaceAt(this.replicas.deps.root, path)
+    return spaceAt(this.servers.deps.root, path)
   }
 
-  readonly #call = (): OperationContext => ({ ...this.replicas.backgroundCall(), maxWaitWhileDown: 0 })
+  readonly #call = (): OperationContext => ({ ...this.servers.backgroundCall(), maxWaitWhileDown: 0 })
 }
 
 function isLeft(progress: ClearProgress | undefined, key: string): boolean {

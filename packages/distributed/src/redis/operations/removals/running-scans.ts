@@ -18,13 +18,13 @@ import type { KeySpace } from '../../format/keys.js'
 import { covers, decodeScans, encodeScan, isClear, rangeOf, type Scan } from '../../format/scan-log.js'
 import { NO_MARKERS, Opcode } from '../../format/script-arguments.js'
 import { hasActualTimestamp, timeOf } from '../../format/version.js'
-import { MAX_LEAD } from '../../per-server/clock/cluster-clock.js'
+import { MAX_LEAD } from '../../per-server/clock/shared-clock.js'
 import { UNCERTAINTY } from '../../per-server/fence.js'
 import type { OperationContext } from '../../per-server/operation-context.js'
 import type { RedisLookup } from '../../per-server/redis-lookup.js'
-import { preferUp, type Replica } from '../../per-server/replica.js'
+import { preferUp, type Server } from '../../per-server/server.js'
 import type { ScanChecks } from '../../servers/servers.js'
-import type { ReplicaSet } from '../replica-set.js'
+import type { ServerSet } from '../server-set.js'
 
 /** How long a scan counts as running after its client was last heard from, in ms. */
 const LEASE = 5000
@@ -38,19 +38,19 @@ export class ScanLease {
 
   /** @param prefix - `undefined` for a `clear` */
   constructor(
-    private readonly replicas: ReplicaSet,
+    private readonly servers: ServerSet,
     private readonly space: KeySpace,
     prefix: string | undefined,
   ) {
-    this.#scan = { ...rangeOf(space, prefix), startedAt: replicas.time.now(), writer: replicas.time.writer }
+    this.#scan = { ...rangeOf(space, prefix), startedAt: servers.time.now(), writer: servers.time.writer }
   }
 
-  /** Lists the scan as running on `servers`, and keeps renewing that on all servers until `end`. */
-  hold(deadline?: number, servers = this.replicas.all): Promise<CacheError | undefined> {
-    const { replicas } = this
+  /** Lists the scan as running on `targets`, and keeps renewing that on all servers until `end`. */
+  hold(deadline?: number, targets = this.servers.all): Promise<CacheError | undefined> {
+    const { servers } = this
     this.#cancelRenewal?.()
-    this.#cancelRenewal = replicas.deps.clock.setTimer(() => replicas.isClosed || void this.hold(), RENEW_EVERY)
-    return this.#log(false, deadline, servers)
+    this.#cancelRenewal = servers.deps.clock.setTimer(() => servers.isClosed || void this.hold(), RENEW_EVERY)
+    return this.#log(false, deadline, targets)
   }
 
   /**
@@ -58,10 +58,10 @@ export class ScanLease {
    * renewal publishes that.
    */
   markVisible(): void {
-    this.#visibleAt = this.replicas.time.now()
+    this.#visibleAt = this.servers.time.now()
   }
 
-  end(deadline?: number, servers = this.replicas.all): Promise<CacheError | undefined> {
+  end(deadline?: number, servers = this.servers.all): Promise<CacheError | undefined> {
     this.#cancelRenewal?.()
     return this.#log(true, deadline, servers)
   }
@@ -69,9 +69,9 @@ export class ScanLease {
   async #log(
     isOver: boolean,
     deadline: number | undefined,
-    servers: readonly Replica[],
+    servers: readonly Server[],
   ): Promise<CacheError | undefined> {
-    const until = this.replicas.time.now() + (isOver ? 0 : LEASE)
+    const until = this.servers.time.now() + (isOver ? 0 : LEASE)
     const envelope = encodeScan({ ...this.#scan, visibleAt: this.#visibleAt, until, isOver })
     const item = { action: Opcode.logPrefix, key: this.space.scanLog, envelope, ttl: 0, markers: NO_MARKERS }
     const outcomes = await Promise.all(servers.map((server) => server.apply(item, deadline)))
@@ -82,13 +82,13 @@ export class ScanLease {
 /** Checks writes against other clients' scans. */
 export class RunningScans implements ScanChecks {
   /** Each server's read of the log that hasn't been sent yet, which this tick's checks share. */
-  readonly #nextReads = new Map<Replica, Promise<readonly Scan[]>>()
+  readonly #nextReads = new Map<Server, Promise<readonly Scan[]>>()
 
-  constructor(private readonly replicas: ReplicaSet) {}
+  constructor(private readonly servers: ServerSet) {}
 
   async overlapLoad(space: KeySpace, name: string, found: RedisLookup, call: OperationContext): Promise<boolean> {
     // A `clear` in a Redis Cluster leaves no sign in the namespace's marker, because it deletes that key.
-    const isPossible = this.replicas.slotStrategy.kind === 'slotted' || this.#mayHaveSeenPrefix(space, name, found)
+    const isPossible = this.servers.slotStrategy.kind === 'slotted' || this.#mayHaveSeenPrefix(space, name, found)
     if (!isPossible) return false
     const scans = await this.#read(space, found, call)
     return scans.some((scan) => scan.until > found.at && covers(scan, space, name))
@@ -104,7 +104,7 @@ export class RunningScans implements ScanChecks {
     const suspects = [...reads].filter(([name, found]) => found.isLive && this.#mayHaveSeenPrefix(space, name, found))
     if (suspects.length === 0) return []
     const scans = (await this.#read(space, suspects[0]![1], call)).filter((scan) => {
-      const isRunning = !scan.isOver && scan.until > this.replicas.time.now()
+      const isRunning = !scan.isOver && scan.until > this.servers.time.now()
       return isRunning && !isClear(scan, space) && created.some((name) => covers(scan, space, name))
     })
     return suspects
@@ -117,7 +117,7 @@ export class RunningScans implements ScanChecks {
    * only rules that out if it includes the first replica, which decides commits.
    */
   #mayHaveSeenPrefix(space: KeySpace, name: string, found: RedisLookup): boolean {
-    const { routing, slotStrategy } = this.replicas
+    const { routing, slotStrategy } = this.servers
     const marker = slotStrategy.spaceMarkersOf(space, space.keyOf(name)).at(-1)!
     if (found.responseFrom(routing.routeOf(name).owners[0]!) === undefined) return true
     return found.responses.some((response) => (response.marker(marker)?.prefixed ?? 0) > 0)
@@ -128,7 +128,7 @@ export class RunningScans implements ScanChecks {
    * doesn't delay the keys that it has no part in.
    */
   async #read(space: KeySpace, found: RedisLookup, { deadline, quorums }: OperationContext): Promise<readonly Scan[]> {
-    const answered = preferUp(found.responses.map(({ server }) => server as Replica))
+    const answered = preferUp(found.responses.map(({ server }) => server as Server))
     const logs = answered.slice(0, quorums.read).map((server) => this.#readFrom(server, space, deadline))
     return (await Promise.all(logs)).flat()
   }
@@ -137,8 +137,8 @@ export class RunningScans implements ScanChecks {
    * Returns no scans if the log can't be read. Its server or shard may stay down for a long time, and no scan can succeed
    * meanwhile.
    */
-  #readFrom(server: Replica, space: KeySpace, deadline: number): Promise<readonly Scan[]> {
-    const { time } = this.replicas
+  #readFrom(server: Server, space: KeySpace, deadline: number): Promise<readonly Scan[]> {
+    const { time } = this.servers
     const send = async (): Promise<readonly Scan[]> => {
       this.#nextReads.delete(server)
       const { reply } = await server.request(['MGET', space.scanLog], { deadline })

@@ -5,10 +5,10 @@
  */
 import { CacheConfigError } from '@mtaio/exceptions'
 import type { OperationContext } from '../../per-server/operation-context.js'
-import type { Replica } from '../../per-server/replica.js'
+import type { Server } from '../../per-server/server.js'
 import { textOf } from '../../transport/protocol/reply.js'
 import type { NetworkTransport } from '../../transport/transport.js'
-import type { ReplicaSet } from '../replica-set.js'
+import type { ServerSet } from '../server-set.js'
 import { sendWithRetry } from './scan.js'
 
 const MIB = 1024 * 1024
@@ -17,36 +17,36 @@ const HEADROOM = { share: 0.05, min: 2 * MIB, max: 64 * MIB }
 
 export class MemoryWatch {
   /** `evicted_keys` of each server at the first check. */
-  readonly #evictedBefore = new Map<Replica, number>()
+  readonly #evictedBefore = new Map<Server, number>()
 
-  constructor(private readonly replicas: ReplicaSet) {}
+  constructor(private readonly servers: ServerSet) {}
 
   /**
    * Checks the server's memory, unless INFO is unavailable.
    *
    * @throws CacheConfigError if the server is about to evict keys or has started to.
    */
-  async check(replica: Replica, call: OperationContext): Promise<void> {
-    const infos = await this.#infoOfMasters(replica, call)
+  async check(server: Server, call: OperationContext): Promise<void> {
+    const infos = await this.#infoOfMasters(server, call)
     if (infos === undefined) return
     const evicted = infos.reduce((sum, info) => sum + numberIn(info, 'evicted_keys'), 0)
-    const before = this.#evictedBefore.getOrInsert(replica, evicted)
-    if (evicted > before) throw serverIsFull(replica, `has evicted ${evicted - before} keys during the migration`)
-    if (infos.some(isAboutToEvict)) throw serverIsFull(replica, 'is nearly full, and would evict entries to make room')
+    const before = this.#evictedBefore.getOrInsert(server, evicted)
+    if (evicted > before) throw serverIsFull(server, `has evicted ${evicted - before} keys during the migration`)
+    if (infos.some(isAboutToEvict)) throw serverIsFull(server, 'is nearly full, and would evict entries to make room')
   }
 
-  /** Returns the INFO of each master behind a replica, or `undefined` if that's unavailable. */
-  async #infoOfMasters(replica: Replica, call: OperationContext): Promise<string[] | undefined> {
-    const transport = this.replicas.deps.transport as Partial<NetworkTransport>
+  /** Returns the INFO of each master behind a server, or `undefined` if that's unavailable. */
+  async #infoOfMasters(server: Server, call: OperationContext): Promise<string[] | undefined> {
+    const transport = this.servers.deps.transport as Partial<NetworkTransport>
     try {
-      const { kind, servers } = await transport.describe!(replica.id, call)
+      const { kind, servers } = await transport.describe!(server.id, call)
       // This kind of endpoint may route each command to a different server.
       if (kind === 'slotted') return undefined
       const masters = servers.filter(({ role }) => role === 'master')
-      const replies = masters.map((server) =>
+      const replies = masters.map((master) =>
         kind === 'cluster'
-          ? server.request(['INFO'], call)
-          : sendWithRetry(this.replicas, replica, ['INFO'], call, (reply) => reply),
+          ? master.request(['INFO'], call)
+          : sendWithRetry(this.servers, server, ['INFO'], call, (reply) => reply),
       )
       return (await Promise.all(replies)).map(textOf)
     } catch {
@@ -66,7 +66,7 @@ function numberIn(info: string, field: string): number {
   return Number(new RegExp(`^${field}:(\\d+)`, 'm').exec(info)?.[1] ?? 0)
 }
 
-function serverIsFull({ id }: Replica, fact: string): CacheConfigError {
+function serverIsFull({ id }: Server, fact: string): CacheConfigError {
   const text = `the migration has stopped because ${id} ${fact}: raise its maxmemory and migrate again, or use \`discard\` to accept the loss of entries, and of any other application's keys there`
   return new CacheConfigError(text, { node: id, code: 'SERVER_FULL' })
 }

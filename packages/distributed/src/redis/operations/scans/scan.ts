@@ -2,12 +2,12 @@
 
 import type { CacheError } from '@mtaio/exceptions'
 import type { OperationContext } from '../../per-server/operation-context.js'
-import type { Replica } from '../../per-server/replica.js'
+import type { Server } from '../../per-server/server.js'
 import { unexpectedReplyError } from '../../transport/errors.js'
 import { type Command, type Reply, stringsOf, textOf } from '../../transport/protocol/reply.js'
 import { allServersFailedError } from '../failures.js'
-import type { ReplicaSet } from '../replica-set.js'
 import { tryServersInOrder } from '../retry.js'
+import type { ServerSet } from '../server-set.js'
 
 /** The target number of matching keys per page. */
 const PAGE = 256
@@ -25,7 +25,7 @@ const BACKGROUND_RATE = 5000
 
 /** One page of scanned keys from one server. */
 export interface Page {
-  readonly replica: Replica
+  readonly server: Server
   readonly keys: readonly string[]
 }
 
@@ -37,31 +37,31 @@ export interface Page {
  * @throws CacheConnectionError if so many servers fail that keys could be missed.
  */
 export async function* scan(
-  replicas: ReplicaSet,
+  servers: ServerSet,
   pattern: string,
   callOf: () => OperationContext,
-  onMissed?: (replica: Replica) => void,
+  onMissed?: (server: Server) => void,
 ): AsyncGenerator<Page> {
   const errors = new Map<string, CacheError>()
-  const { replicationFactor, write, isStrict } = replicas.deps.quorums
+  const { replicationFactor, write, isStrict } = servers.deps.quorums
   // This many servers may be skipped, because the other servers have copies of their keys.
   const maxErrors = (isStrict ? write : replicationFactor) - 1
-  for (const replica of replicas.all) {
+  for (const server of servers.all) {
     const isNeeded = errors.size >= maxErrors
-    if (!replica.isUp && !isNeeded) {
-      errors.set(replica.id, replica.failure!)
-      onMissed?.(replica)
+    if (!server.isUp && !isNeeded) {
+      errors.set(server.id, server.failure!)
+      onMissed?.(server)
       continue
     }
     try {
       const calls = isNeeded ? callOf : () => ({ ...callOf(), maxWaitWhileDown: 0 })
-      for await (const keys of scanServer(replicas, replica, pattern, calls)) yield { replica, keys }
+      for await (const keys of scanServer(servers, server, pattern, calls)) yield { server, keys }
     } catch (error) {
       // If the caller's signal has aborted, `callOf` throws its reason, which is not a failure of the server.
       callOf()
-      errors.set(replica.id, error as CacheError)
-      onMissed?.(replica)
-      if (errors.size > maxErrors) throw allServersFailedError(replicas, errors)
+      errors.set(server.id, error as CacheError)
+      onMissed?.(server)
+      if (errors.size > maxErrors) throw allServersFailedError(servers, errors)
     }
   }
 }
@@ -74,8 +74,8 @@ export async function* scan(
  *   applications' keys takes few commands.
  */
 export async function* scanServer(
-  replicas: ReplicaSet,
-  replica: Replica,
+  servers: ServerSet,
+  server: Server,
   pattern: string,
   callOf: () => OperationContext,
   count?: number,
@@ -83,12 +83,7 @@ export async function* scanServer(
   let cursor = '0'
   let adaptiveCount = PAGE
   do {
-    const { next, keys } = await scanPage(
-      replicas,
-      replica,
-      { cursor, pattern, count: count ?? adaptiveCount },
-      callOf(),
-    )
+    const { next, keys } = await scanPage(servers, server, { cursor, pattern, count: count ?? adaptiveCount }, callOf())
     cursor = next
     adaptiveCount = Math.min(
       MAX_SCAN_COUNT,
@@ -101,12 +96,12 @@ export async function* scanServer(
 
 /** Sends one SCAN. The cursor is `'0'` at the start, and `next` is `'0'` at the end. */
 export function scanPage(
-  replicas: ReplicaSet,
-  replica: Replica,
+  servers: ServerSet,
+  server: Server,
   { cursor, pattern, count }: { readonly cursor: string; readonly pattern: string; readonly count: number },
   call: OperationContext,
 ): Promise<{ readonly next: string; readonly keys: readonly string[] }> {
-  return sendWithRetry(replicas, replica, ['SCAN', cursor, 'MATCH', pattern, 'COUNT', String(count)], call, pageIn)
+  return sendWithRetry(servers, server, ['SCAN', cursor, 'MATCH', pattern, 'COUNT', String(count)], call, pageIn)
 }
 
 /** Parses a `SCAN` reply. */
@@ -117,19 +112,19 @@ function pageIn(reply: Reply) {
 
 /** Reads the raw values of keys from one server, without decoding or validating them. */
 export async function readAll(
-  replicas: ReplicaSet,
-  replica: Replica,
+  servers: ServerSet,
+  server: Server,
   keys: readonly string[],
   call: OperationContext,
 ): Promise<Map<string, Uint8Array | null>> {
   const values = new Map<string, Uint8Array | null>()
   const readGroup = async (group: readonly string[]): Promise<void> => {
-    const found = await sendWithRetry(replicas, replica, ['MGET', ...group], call, (reply) =>
+    const found = await sendWithRetry(servers, server, ['MGET', ...group], call, (reply) =>
       stringsOf(reply, group.length),
     )
     for (const [i, key] of group.entries()) values.set(key, found[i]!)
   }
-  await Promise.all(replicas.slotStrategy.groupsOf(keys).map(readGroup))
+  await Promise.all(servers.slotStrategy.groupsOf(keys).map(readGroup))
   return values
 }
 
@@ -139,19 +134,19 @@ export async function readAll(
  * @param read - parses the reply, and throws if the reply does not fit the command
  */
 export function sendWithRetry<R>(
-  replicas: ReplicaSet,
-  replica: Replica,
+  servers: ServerSet,
+  server: Server,
   command: Command,
   call: OperationContext,
   read: (reply: Reply) => R,
 ): Promise<R> {
-  return tryServersInOrder(replicas, [replica], call, async () => {
-    const { reply, error } = await replica.untilDown((onSlow) => replica.request(command, call, onSlow))
+  return tryServersInOrder(servers, [server], call, async () => {
+    const { reply, error } = await server.untilDown((onSlow) => server.request(command, call, onSlow))
     if (error !== undefined) return error
     try {
       return read(reply)
     } catch (cause) {
-      return unexpectedReplyError(replica.id, cause)
+      return unexpectedReplyError(server.id, cause)
     }
   })
 }
@@ -161,7 +156,7 @@ export function sendWithRetry<R>(
  *
  * @param limit - The longest pause, in ms.
  */
-export function pauseAfter(replicas: ReplicaSet, keys: number, limit = Number.POSITIVE_INFINITY): Promise<void> {
+export function pauseAfter(servers: ServerSet, keys: number, limit = Number.POSITIVE_INFINITY): Promise<void> {
   const pause = Math.min(limit, (keys / BACKGROUND_RATE) * 1000)
-  return new Promise((resolve) => replicas.deps.clock.setTimer(resolve, pause))
+  return new Promise((resolve) => servers.deps.clock.setTimer(resolve, pause))
 }

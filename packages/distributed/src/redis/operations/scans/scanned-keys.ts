@@ -4,7 +4,7 @@ import { type KeySpace, mayBeInternalKey } from '../../format/keys.js'
 import { decodeMarker } from '../../format/marker.js'
 import { requestHeader } from '../../per-server/commands/fetch.js'
 import type { OperationContext } from '../../per-server/operation-context.js'
-import type { Replica } from '../../per-server/replica.js'
+import type { Server } from '../../per-server/server.js'
 import { HEADER_BYTES } from '../reads/read-attempt.js'
 
 /**
@@ -14,11 +14,11 @@ import { HEADER_BYTES } from '../reads/read-attempt.js'
  * @throws CacheError
  */
 export async function readHeaderDirectly(
-  replica: Replica,
+  server: Server,
   key: string,
   call: OperationContext,
 ): Promise<Uint8Array | null> {
-  const header = await requestHeader(replica, { key, headerBytes: HEADER_BYTES, deadline: call.deadline })
+  const header = await requestHeader(server, { key, headerBytes: HEADER_BYTES, deadline: call.deadline })
   if (header instanceof Error) throw header
   return header
 }

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { openCache } from '#kit/clients/open-cache.js'
-import { replicasOf } from '#kit/clients/replicas.js'
+import { serverSetOf } from '#kit/clients/server-set.js'
 import { startNodes } from '#kit/servers/started-nodes.js'
 import { spaceAt } from '../../format/keys.js'
 import { splitByRecordSize } from './slices.js'
@@ -9,10 +9,10 @@ it('splits keys into repair batches with at most 2 MiB of values each', async ()
   const cache = openCache(await startNodes(1), { operationTimeout: 60 })
   const names = ['a', 'b', 'c', 'd', 'e']
   for (const name of names) await cache.set(name, new Uint8Array(800_000))
-  const replicas = replicasOf(cache)
-  const space = spaceAt(replicas.deps.root, '')
+  const servers = serverSetOf(cache)
+  const space = spaceAt(servers.deps.root, '')
 
-  const slices = await splitByRecordSize(replicas, names, (name) => space.keyOf(name), replicas.call())
+  const slices = await splitByRecordSize(servers, names, (name) => space.keyOf(name), servers.call())
 
   expect(slices).toEqual([['a', 'b'], ['c', 'd'], ['e']])
 })

@@ -8,12 +8,12 @@
 import { parseKey } from '../../format/keys.js'
 import type { OperationContext } from '../../per-server/operation-context.js'
 import type { Quorums } from '../../per-server/quorums.js'
-import type { Replica } from '../../per-server/replica.js'
+import type { Server } from '../../per-server/server.js'
 import type { Routing } from '../routing.js'
 
-/** The part of a `ReplicaSet` that is used here. */
+/** The part of a `ServerSet` that is used here. */
 export interface MeasuredServers {
-  readonly all: readonly Replica[]
+  readonly all: readonly Server[]
   readonly routing: Routing
   readonly deps: { readonly root: string; readonly quorums: Quorums }
   backgroundCall(): OperationContext
@@ -36,15 +36,15 @@ const COPY_SLICE_BYTES = 1_250_000
  * @param maxBytes - The maximum size of a slice.
  */
 export async function splitByRecordSize<Item>(
-  replicas: MeasuredServers,
+  servers: MeasuredServers,
   items: readonly Item[],
   keyOf: (item: Item) => string,
   call: OperationContext,
-  source?: Replica,
+  source?: Server,
   maxBytes = SLICE_BYTES,
 ): Promise<(readonly Item[])[]> {
   if (items.length <= 1) return [items]
-  const sizes = await sizesOf(replicas, items.map(keyOf), call, source)
+  const sizes = await sizesOf(servers, items.map(keyOf), call, source)
   const slices: Item[][] = []
   let room = 0
   for (let i = 0; i < items.length; i++) {
@@ -61,26 +61,26 @@ export async function splitByRecordSize<Item>(
 
 /** Like `splitByRecordSize`, for background work that reads each record and writes it to another server. */
 export function splitForCopying<Item extends { readonly key: string }>(
-  replicas: MeasuredServers,
+  servers: MeasuredServers,
   items: readonly Item[],
-  source: Replica | undefined,
+  source: Server | undefined,
 ): Promise<(readonly Item[])[]> {
-  return splitByRecordSize(replicas, items, ({ key }) => key, replicas.backgroundCall(), source, COPY_SLICE_BYTES)
+  return splitByRecordSize(servers, items, ({ key }) => key, servers.backgroundCall(), source, COPY_SLICE_BYTES)
 }
 
 /** Returns the size of the largest copy of each key; `undefined` if none of its servers is available. */
 async function sizesOf(
-  replicas: MeasuredServers,
+  servers: MeasuredServers,
   keys: readonly string[],
   call: OperationContext,
-  source: Replica | undefined,
+  source: Server | undefined,
 ): Promise<(number | undefined)[]> {
-  const { all, deps } = replicas
+  const { all, deps } = servers
   const readers = keys.map((key) =>
-    all.length > deps.quorums.replicationFactor ? serversToRead(replicas, key, call) : all,
+    all.length > deps.quorums.replicationFactor ? serversToRead(servers, key, call) : all,
   )
   const largest = keys.map((): number | undefined => undefined)
-  const measureOn = async (server: Replica): Promise<void> => {
+  const measureOn = async (server: Server): Promise<void> => {
     const indexes = keys
       .map((_, index) => index)
       .filter((index) => server === source || readers[index]!.includes(server))
@@ -99,7 +99,7 @@ function serversToRead(
   { routing, deps }: MeasuredServers,
   key: string,
   { quorums }: OperationContext,
-): readonly Replica[] {
+): readonly Server[] {
   const name = parseKey(deps.root, key)?.name
   if (name === undefined) return []
   const route = routing.routeOf(name)

@@ -21,13 +21,13 @@ import { makeVersion, timeOf, type Version } from '../../format/version.js'
 import type { OperationContext } from '../../per-server/operation-context.js'
 import { buildHardDelete, buildTombstoneWrite } from '../../per-server/record-writes.js'
 import type { RedisLookup } from '../../per-server/redis-lookup.js'
-import type { Replica } from '../../per-server/replica.js'
+import type { Server } from '../../per-server/server.js'
 import type { Write } from '../../per-server/write.js'
 import { isRestored } from '../../replication/originals/confirmation.js'
 import { isFlagged } from '../../replication/originals/flags.js'
 import type { Sweeper } from '../../servers/servers.js'
 import { readRecord } from '../reads/read-record.js'
-import type { ReplicaSet } from '../replica-set.js'
+import type { ServerSet } from '../server-set.js'
 import { pauseAfter, readAll, scanPage, scanServer } from './scan.js'
 
 /** The maximum number of namespaces queued for a sweep. Beyond that, the whole cache is swept instead. */
@@ -75,7 +75,7 @@ export class InvalidatedRecordSweeper implements Sweeper {
   readonly #cleared = new Map<string, KeySpace>()
   #isRunning = false
 
-  constructor(private readonly replicas: ReplicaSet) {}
+  constructor(private readonly servers: ServerSet) {}
 
   /**
    * Schedules a sweep of a namespace and its nested namespaces. Sweeps run one at a time, because each scans all of a
@@ -109,11 +109,11 @@ export class InvalidatedRecordSweeper implements Sweeper {
   }
 
   async #run(delay = 0): Promise<void> {
-    const { replicas } = this
-    const { clock } = replicas.deps
+    const { servers } = this
+    const { clock } = servers.deps
     this.#isRunning = true
     if (delay > 0) await this.#rest(delay)
-    while (this.#waiting.size + this.#released.size + this.#cleared.size > 0 && !replicas.isClosed) {
+    while (this.#waiting.size + this.#released.size + this.#cleared.size > 0 && !servers.isClosed) {
       const began = clock.now()
       const sweepsReleased = this.#released.size > 0 && began >= this.#releasedDueAt
       if (sweepsReleased) {
@@ -126,14 +126,14 @@ export class InvalidatedRecordSweeper implements Sweeper {
       this.#waiting.clear()
       this.#cleared.clear()
       for (const space of spaces) {
-        for (const replica of replicas.all) {
+        for (const server of servers.all) {
           // Errors are safe to ignore: reads skip any remaining invalid records, and the next sweep finds them.
-          if (replica.isUp) await this.sweep(replica, space, cleared.has(space.path)).catch(() => undefined)
+          if (server.isUp) await this.sweep(server, space, cleared.has(space.path)).catch(() => undefined)
         }
       }
       for (const space of optional) {
-        for (const replica of replicas.all) {
-          if (replica.isUp) await this.#sweepIfWorthIt(replica, space).catch(() => undefined)
+        for (const server of servers.all) {
+          if (server.isUp) await this.#sweepIfWorthIt(server, space).catch(() => undefined)
         }
       }
       const took = clock.now() - began
@@ -145,14 +145,14 @@ export class InvalidatedRecordSweeper implements Sweeper {
 
   /** Waits without keeping the process alive. */
   #rest(ms: number): Promise<void> {
-    return new Promise((resolve) => void this.replicas.deps.clock.setTimer(resolve, ms))
+    return new Promise((resolve) => void this.servers.deps.clock.setTimer(resolve, ms))
   }
 
-  async #sweepIfWorthIt(replica: Replica, space: KeySpace): Promise<void> {
+  async #sweepIfWorthIt(server: Server, space: KeySpace): Promise<void> {
     const page = { cursor: '0', pattern: space.patternBelow, count: SAMPLE.count }
-    const { next, keys } = await scanPage(this.replicas, replica, page, this.#call())
+    const { next, keys } = await scanPage(this.servers, server, page, this.#call())
     const isSmallServer = next === '0'
-    if (isSmallServer || keys.length >= SAMPLE.count * SAMPLE.minShare) await this.sweep(replica, space, true)
+    if (isSmallServer || keys.length >= SAMPLE.count * SAMPLE.minShare) await this.sweep(server, space, true)
   }
 
   /**
@@ -160,27 +160,27 @@ export class InvalidatedRecordSweeper implements Sweeper {
    *
    * @throws CacheError if the server fails.
    */
-  async sweep(replica: Replica, space: KeySpace, isCleared: boolean): Promise<void> {
-    const { replicas } = this
-    const id = 1 + Math.floor(replicas.deps.random() * 0xffff_ffff)
-    const lastingFrom = isCleared ? replicas.time.now() + SHORT_TTL : Number.POSITIVE_INFINITY
-    const neededUntil = await this.#markLasting(replica, space, id, lastingFrom)
+  async sweep(server: Server, space: KeySpace, isCleared: boolean): Promise<void> {
+    const { servers } = this
+    const id = 1 + Math.floor(servers.deps.random() * 0xffff_ffff)
+    const lastingFrom = isCleared ? servers.time.now() + SHORT_TTL : Number.POSITIVE_INFINITY
+    const neededUntil = await this.#markLasting(server, space, id, lastingFrom)
     let count = 0
-    for await (const keys of scanServer(replicas, replica, space.patternBelow, this.#call)) {
-      await Promise.all(keys.map((key) => this.#sweepRecord(replica, key, neededUntil)))
+    for await (const keys of scanServer(servers, server, space.patternBelow, this.#call)) {
+      await Promise.all(keys.map((key) => this.#sweepRecord(server, key, neededUntil)))
       count += keys.length
-      await pauseAfter(replicas, keys.length)
-      if (replicas.isClosed) return
+      await pauseAfter(servers, keys.length)
+      if (servers.isClosed) return
     }
     this.lastCount = count
     const unneeded = [...neededUntil].filter(([, until]) => until < Number.POSITIVE_INFINITY)
     for (let from = 0; from < unneeded.length; from += 256) {
       const end = ([marker, until]: [string, number]): Promise<unknown> => {
-        const ttl = Math.max(0, Math.ceil(until - replicas.time.now())) + INVALIDATION_TTL
-        return replica.store(() => sweepOperation(Opcode.endSweep, space, marker, id, ttl))
+        const ttl = Math.max(0, Math.ceil(until - servers.time.now())) + INVALIDATION_TTL
+        return server.store(() => sweepOperation(Opcode.endSweep, space, marker, id, ttl))
       }
       await Promise.all(unneeded.slice(from, from + 256).map(end))
-      await pauseAfter(replicas, 256)
+      await pauseAfter(servers, 256)
     }
     if (neededUntil.size < MAX_MARKERS) return
     // This sweep hit `MAX_MARKERS`. Another one only helps if this one shortened some markers' TTLs, or it would pick
@@ -193,21 +193,21 @@ export class InvalidatedRecordSweeper implements Sweeper {
    * Flags and returns the markers that expire at or after `time`. Any write clears the flag, which tells the sweep that
    * the key is still in use.
    */
-  async #markLasting(replica: Replica, space: KeySpace, id: number, time: number): Promise<Map<string, number>> {
-    const { replicas } = this
+  async #markLasting(server: Server, space: KeySpace, id: number, time: number): Promise<Map<string, number>> {
+    const { servers } = this
     const marked = new Map<string, number>()
-    for await (const keys of scanServer(replicas, replica, space.markerPattern, this.#call)) {
+    for await (const keys of scanServer(servers, server, space.markerPattern, this.#call)) {
       const own = keys.filter((key) => space.ownsMarker(key))
-      const values = await readAll(replicas, replica, own, this.#call())
+      const values = await readAll(servers, server, own, this.#call())
       const lasting = own.filter((key) => (decodeMarker(values.get(key)!)?.keptUntil ?? 0) >= time)
       const begin = (key: string): Write => ({
         ...sweepOperation(Opcode.beginSweep, space, key, id, 0),
         flags: Flag.ANY_TTL,
       })
-      await Promise.all(lasting.map((key) => replica.store(() => begin(key))))
+      await Promise.all(lasting.map((key) => server.store(() => begin(key))))
       for (const key of lasting) marked.set(key, 0)
-      await pauseAfter(replicas, own.length)
-      if (replicas.isClosed || marked.size >= MAX_MARKERS) break
+      await pauseAfter(servers, own.length)
+      if (servers.isClosed || marked.size >= MAX_MARKERS) break
     }
     return marked
   }
@@ -216,24 +216,24 @@ export class InvalidatedRecordSweeper implements Sweeper {
    * Removes a record if it's invalid. Otherwise, updates `neededUntil` so that its namespace and tag markers are kept
    * as long as the record.
    */
-  async #sweepRecord(replica: Replica, key: string, neededUntil: Map<string, number>): Promise<void> {
-    const { replicas } = this
-    const read = await this.#read(replica, key)
+  async #sweepRecord(server: Server, key: string, neededUntil: Map<string, number>): Promise<void> {
+    const { servers } = this
+    const read = await this.#read(server, key)
     if (read === undefined) return
     const { space } = read
     const { record, state, responses } = read.found
     if (record === undefined || record.isTombstone || record.rootLength !== space.rootLength) return
-    const markers = replicas.stampingKeys(space, key, record)
+    const markers = servers.stampingKeys(space, key, record)
     // Only a read of all replicas can tell whether a restored record is valid.
     const awaitsResync = isFlagged(space, responses) && isRestored(responses[0]!, markers)
     const isInvalid = state === 'invalidated' || (state === 'unvouched' && !awaitsResync)
     if (isInvalid && this.#isEvidence(record.version)) this.request(space)
-    else if (isInvalid && replicas.all.length > 1 && mayStopLoad(space, read.found, replicas.time.now())) {
+    else if (isInvalid && servers.all.length > 1 && mayStopLoad(space, read.found, servers.time.now())) {
       // The record stays, because a tombstone could hide another replica's valid copy. Only come back if it has no TTL,
       // or a steady flow of invalidations would keep the sweeps going.
       if (record.expiresAt === Number.POSITIVE_INFINITY) this.request(space)
     } else if (isInvalid) {
-      await replica.store(() => this.#removalOf(space, key, read.found))
+      await server.store(() => this.#removalOf(space, key, read.found))
       return
     }
     for (const marker of markers) {
@@ -247,16 +247,16 @@ export class InvalidatedRecordSweeper implements Sweeper {
    * version, so loads that have read the record still succeed.
    */
   #removalOf(space: KeySpace, key: string, found: RedisLookup): Write {
-    const { replicas } = this
+    const { servers } = this
     const { version } = found
-    const ttl = Math.ceil(timeOf(version) + this.#neededFor(space, found) - replicas.time.now())
+    const ttl = Math.ceil(timeOf(version) + this.#neededFor(space, found) - servers.time.now())
     if (ttl <= 0) return buildHardDelete(key, version)
     return { ...buildTombstoneWrite(key, version, version), ttl }
   }
 
   /** Returns how long after its write an invalid record must leave a trace, in ms. */
   #neededFor(space: KeySpace, found: RedisLookup): number {
-    const { time, slotStrategy } = this.replicas
+    const { time, slotStrategy } = this.servers
     if (mayStopLoad(space, found, time.now())) return MIN_TTL
     // In a Redis Cluster, `clear` only deletes markers, so the record is all that stops a late attempt of its own write
     // from creating a new marker and restoring the value.
@@ -270,22 +270,22 @@ export class InvalidatedRecordSweeper implements Sweeper {
    * all that stops reads from returning that server's older value.
    */
   #isEvidence(version: Version): boolean {
-    const { notes, notePublisher, time } = this.replicas
+    const { notes, notePublisher, time } = this.servers
     const standing = notePublisher.standing === undefined ? notes.standing : [...notes.standing, notePublisher.standing]
     return standing.some(({ since }) => time.now() < Math.max(since, timeOf(version)) + MIN_TTL)
   }
 
   /** Reads an entry's header from one server. Returns `undefined` if the key isn't an entry key. */
-  async #read(replica: Replica, key: string): Promise<{ space: KeySpace; found: RedisLookup } | undefined> {
-    const { replicas } = this
-    const parsed = parseKey(replicas.deps.root, key)
+  async #read(server: Server, key: string): Promise<{ space: KeySpace; found: RedisLookup } | undefined> {
+    const { servers } = this
+    const parsed = parseKey(servers.deps.root, key)
     if (parsed?.kind !== 'entry') return undefined
-    const space = spaceAt(replicas.deps.root, parsed.path)
-    const request = { space, name: parsed.name, key, isHeaderOnly: true, mustKnow: true, from: replica }
-    return { space, found: await readRecord(replicas, request, this.#call()) }
+    const space = spaceAt(servers.deps.root, parsed.path)
+    const request = { space, name: parsed.name, key, isHeaderOnly: true, mustKnow: true, from: server }
+    return { space, found: await readRecord(servers, request, this.#call()) }
   }
 
-  readonly #call = (): OperationContext => this.replicas.backgroundCall()
+  readonly #call = (): OperationContext => this.servers.backgroundCall()
 }
 
 /**

@@ -12,9 +12,9 @@ const lose = ({ onError }: Sent) => onError(new CacheTimeoutError('lost'), true)
 
 it('a conditional write rejects with UNKNOWN_OUTCOME if its retry conflicts after a lost response', async () => {
   const nodes = new ScriptedNodes(['a', 'b'])
-  const { replicas } = nodes
+  const { servers } = nodes
   const writes = [buildTombstoneWrite('k', at(1), NO_VERSION)]
-  const outcome = applyOnCoordinator(replicas, { place: 'p', writes }, replicas.call()).catch((error) => error)
+  const outcome = applyOnCoordinator(servers, { place: 'p', writes }, servers.call()).catch((error) => error)
   lose((await nodes.take('EVALSHA'))[0]!)
   const [second] = await nodes.take('EVALSHA')
   second!.onReply([at(2)])
@@ -28,19 +28,19 @@ it.each([
   [1_000_000, 1000],
 ])('a conditional write of %d bytes gets %d ms before it is sent again', async (bytes, time) => {
   const nodes = new ScriptedNodes(['a'])
-  const { replicas, clock } = nodes
+  const { servers, clock } = nodes
   const write = { ...buildTombstoneWrite('k', at(1), NO_VERSION), envelope: new Uint8Array(bytes) }
-  void applyOnCoordinator(replicas, { place: 'p', writes: [write] }, replicas.call(2000))
+  void applyOnCoordinator(servers, { place: 'p', writes: [write] }, servers.call(2000))
   const [first] = await nodes.take('EVALSHA')
   expect(first!.options.deadline - clock.now()).toBe(time)
 })
 
 it.each([CacheTimeoutError, CacheConnectionError])('an overdue write tries only one replica (%o)', async (Type) => {
   const nodes = new ScriptedNodes(['a', 'b'])
-  const { replicas, clock } = nodes
+  const { servers, clock } = nodes
   const writes = [buildTombstoneWrite('k', at(1), NO_VERSION)]
-  const call = { ...replicas.call(), deadline: clock.now() }
-  const outcome = applyOnCoordinator(replicas, { place: 'p', writes }, call).catch((error) => error)
+  const call = { ...servers.call(), deadline: clock.now() }
+  const outcome = applyOnCoordinator(servers, { place: 'p', writes }, call).catch((error) => error)
   const [first] = await nodes.take('EVALSHA')
   first!.onError(new Type('lost'), true)
   expect(await nodes.take('EVALSHA')).toEqual([])
@@ -48,23 +48,23 @@ it.each([CacheTimeoutError, CacheConnectionError])('an overdue write tries only 
 })
 
 it('a replica that has only reconnected still coordinates, as it does for other clients', () => {
-  const { replicas } = new ScriptedNodes(['a', 'b'])
-  const route = replicas.routing.routeOf('p')
+  const { servers } = new ScriptedNodes(['a', 'b'])
+  const route = servers.routing.routeOf('p')
   route.owners[0]!.restartCheck.begin()
-  const [first] = replicas.routing.coordinatorsOf(route, 'k', replicas.call())
+  const [first] = servers.routing.coordinatorsOf(route, 'k', servers.call())
   expect(first!.id).toBe(route.owners[0]!.id)
 })
 
 it("each lock attempt uses a new version, so an earlier attempt's late release can't unlock it", async () => {
   const nodes = new ScriptedNodes(['a', 'b', 'c'], { replicationFactor: 3 })
-  const { replicas } = nodes
+  const { servers } = nodes
   const versionIn = ({ command }: Sent) => copyVersion(command.at(-1) as Uint8Array, VERSION_AT).join()
   const [locked, released]: [string[], string[]] = [[], []]
   let isHeld: boolean | undefined
   void runExclusively(
-    replicas,
+    servers,
     { place: 'p', key: 'p', lock: 'l', rivals: [], checks: [] },
-    replicas.call(),
+    servers.call(),
     async () => {
       isHeld = !released.includes(locked.at(-1)!)
     },

@@ -1,6 +1,6 @@
 /**
- * Conditional writes, such as `add` and transaction commits. One replica acts as the *coordinator*: it
- * runs one script that checks all versions and writes either all records or none. The other replicas receive the
+ * Conditional writes, such as `add` and transaction commits. One server acts as the *coordinator*: it
+ * runs one script that checks all versions and writes either all records or none. Any other replicas receive the
  * records afterward.
  */
 
@@ -8,14 +8,14 @@ import { type CacheError, CacheTransactionError } from '@mtaio/exceptions'
 import { markRefused } from '../../../store/outcome.js'
 import { Flag } from '../../format/script-arguments.js'
 import type { OperationContext } from '../../per-server/operation-context.js'
-import type { Replica } from '../../per-server/replica.js'
+import type { Server } from '../../per-server/server.js'
 import type { Applied, Write, WriteOutcome } from '../../per-server/write.js'
 import { canCoordinateNow, prepareCoordinator } from '../../replication/writes/coordinator.js'
-import type { ReplicaSet } from '../replica-set.js'
 import { tryServersInOrder } from '../retry.js'
+import type { ServerSet } from '../server-set.js'
 
 export interface ConditionalWriteRequest {
-  /** The key or hash tag that selects the replicas. */
+  /** The key or hash tag that selects the servers. */
   readonly place: string
   /** The script's operations: version checks first, followed by the records to store. */
   readonly writes: readonly Write[]
@@ -24,7 +24,7 @@ export interface ConditionalWriteRequest {
    *
    * @defaultValue the result of `Routing.coordinatorsOf`
    */
-  readonly coordinators?: readonly Replica[] | undefined
+  readonly coordinators?: readonly Server[] | undefined
 }
 
 /** The outcome of each write, if one of them is in conflict; `undefined` if everything was written. */
@@ -33,37 +33,37 @@ export type Conflicts = readonly WriteOutcome[] | undefined
 /**
  * Applies the writes atomically on the first coordinator that responds, and returns any conflicts.
  *
- * @throws CacheTransactionError with the code `'UNKNOWN_OUTCOME'` if a response was lost and no replica can confirm the
+ * @throws CacheTransactionError with the code `'UNKNOWN_OUTCOME'` if a response was lost and no server can confirm the
  *   outcome.
  */
 export async function applyOnCoordinator(
-  replicas: ReplicaSet,
+  servers: ServerSet,
   request: ConditionalWriteRequest,
   call: OperationContext,
 ): Promise<Conflicts> {
   const { place, writes } = request
-  const route = replicas.routing.routeOf(place)
-  const coordinators = request.coordinators ?? replicas.routing.coordinatorsOf(route, writes[0]!.key, call)
+  const route = servers.routing.routeOf(place)
+  const coordinators = request.coordinators ?? servers.routing.coordinatorsOf(route, writes[0]!.key, call)
   let isUncertain = false
   let cause: unknown
-  let appliedOn: Replica | undefined
+  let appliedOn: Server | undefined
   try {
-    const conflicts = await tryServersInOrder(replicas, coordinators, call, async (replica) => {
-      if (!canCoordinateNow(replicas, replica, call)) {
+    const conflicts = await tryServersInOrder(servers, coordinators, call, async (server) => {
+      if (!canCoordinateNow(servers, server, call)) {
         const keys = writes.map(({ key }) => key)
-        const unprepared = await prepareCoordinator(replicas, replica, keys, call)
-        if (appliedOn === replica) return undefined
+        const unprepared = await prepareCoordinator(servers, server, keys, call)
+        if (appliedOn === server) return undefined
         if (unprepared !== undefined) return unprepared
       }
-      const own = route.owners.includes(replica)
+      const own = route.owners.includes(server)
         ? writes
-        : writes.map((each) => replicas.fallbackServers.prepare(replica, each))
-      const outcome = await applyAtomically(replica, own, call, () => {
-        appliedOn = replica
+        : writes.map((each) => servers.fallbackServers.prepare(server, each))
+      const outcome = await applyAtomically(server, own, call, () => {
+        appliedOn = server
       })
       // A late response may have confirmed that an earlier attempt succeeded. In that case, ignore any conflict that
       // this retry found, because it arose after the write.
-      if (appliedOn === replica) return undefined
+      if (appliedOn === server) return undefined
       isUncertain ||= outcome.mayHaveRun === true
       return outcome.error ?? outcome.conflicts
     })
@@ -95,18 +95,18 @@ interface CoordinatorResult {
 }
 
 /**
- * Runs the conditional write script on one replica.
+ * Runs the conditional write script on one server.
  *
- * @param onApplied - Called if the replica applied every write, even if its response arrives after it was marked as
+ * @param onApplied - Called if the server applied every write, even if its response arrives after it was marked as
  *   down.
  */
 export function applyAtomically(
-  replica: Replica,
+  server: Server,
   writes: readonly Write[],
   { deadline }: OperationContext,
   onApplied?: () => void,
 ): Promise<CoordinatorResult> {
-  const { clock } = replica.deps
+  const { clock } = server.deps
   // `once` below disables transport-level retries, which would report only the last attempt's outcome.
   const now = clock.now()
   // With `Flag.ONCE`, a retry would treat this attempt's own record as a conflict, so this attempt gets all the
@@ -116,8 +116,8 @@ export function applyAtomically(
   const left = deadline - now
   const time = Math.max(MIN_ATTEMPT_TIME, left / 4, Math.min(bytes / SLOW_UPLOAD, left / 2))
   const options = { deadline: isOnce ? deadline : Math.min(deadline, now + time), once: true }
-  const answered: Promise<Applied> = replica.untilDown((onSlow) => {
-    const applying = replica.commit(writes, { ...options, onSlow })
+  const answered: Promise<Applied> = server.untilDown((onSlow) => {
+    const applying = server.commit(writes, { ...options, onSlow })
     void applying.then(
       (answer) => isAllDone(answer) && onApplied?.(),
       () => undefined,

@@ -1,5 +1,5 @@
 /**
- * Decides what a write does when a replica has a newer record or invalidation, because of clock skew or a concurrent
+ * Decides what a write does when a server has a newer record or invalidation, because of clock skew or a concurrent
  * write. Each kind of write has its own rule, and `write-attempt.ts` carries out the decision.
  */
 import type { CacheError } from '@mtaio/exceptions'
@@ -7,13 +7,13 @@ import { isTombstone } from '../../format/envelope.js'
 import { isSameWriter } from '../../format/marker.js'
 import { areSiblings, isDerivedFrom, loadedVersionOf, timeOf, type Version } from '../../format/version.js'
 import type { Write, WriteOutcome } from '../../per-server/write.js'
-import type { ReplicaSet } from '../replica-set.js'
+import type { ServerSet } from '../server-set.js'
 import { hasLongestLead, leadInCounter, overtakenError, overtakingVersion } from './overtaking.js'
 import type { WriteRequest, WriteResult } from './write-request.js'
 
 /** One try at a write, with one version. */
 export interface Attempt {
-  readonly replicas: ReplicaSet
+  readonly servers: ServerSet
   readonly request: WriteRequest
   readonly write: Write
   readonly version: Version
@@ -45,7 +45,7 @@ export type Newer = WriteOutcome & { kind: 'newer' }
 
 interface ConflictRule {
   /**
-   * Whether the replica counts toward the quorum despite the conflict.
+   * Whether the write counts as stored on this server despite the conflict.
    *
    * @param copies - How many servers have stored the attempt so far.
    */
@@ -87,8 +87,8 @@ export function isFirstAttempt({ history }: Attempt): boolean {
   return history.versions.length === 0
 }
 
-export function isLastAttempt({ replicas, request, history }: Attempt): boolean {
-  return history.versions.length + 1 >= MAX_VERSIONS + (request.kind === 'invalidation' ? replicas.all.length : 0)
+export function isLastAttempt({ servers, request, history }: Attempt): boolean {
+  return history.versions.length + 1 >= MAX_VERSIONS + (request.kind === 'invalidation' ? servers.all.length : 0)
 }
 
 export function retryWith(attempt: Attempt, version: Version, isOvertaking = false): Retry {
@@ -102,13 +102,13 @@ export function retryWith(attempt: Attempt, version: Version, isOvertaking = fal
  * the write and can count as the later call, so no retry is needed. The server has still replaced the key's previous
  * record (`REPLACES_ANYWAY`).
  */
-function overlapsOwnInvalidation({ replicas }: Attempt, conflict: WriteOutcome): boolean {
-  return conflict.kind === 'older' && isSameWriter(conflict.writer, replicas.time.writer)
+function overlapsOwnInvalidation({ servers }: Attempt, conflict: WriteOutcome): boolean {
+  return conflict.kind === 'older' && isSameWriter(conflict.writer, servers.time.writer)
 }
 
 function retrySet(attempt: Attempt, conflict: WriteOutcome): Decision {
   if (isLastAttempt(attempt)) return { kind: 'stored' }
-  const { time } = attempt.replicas
+  const { time } = attempt.servers
   // A counter that's dated in the future stays ahead of the clock while it's being incremented.
   const isOutrun = conflict.kind === 'newer' && !isFirstAttempt(attempt) && timeOf(conflict.version) > time.now()
   if (isOutrun) leadInCounter(time, conflict.version, 1)
@@ -130,16 +130,16 @@ function retryRemoval(attempt: Attempt, conflict: WriteOutcome): Decision {
     if (isOvertaking && hasLongestLead(overtakes)) return { kind: 'failed', error: overtakenError() }
   }
   if (conflict.kind === 'newer') return overtake(attempt, conflict)
-  return retryWith(attempt, attempt.replicas.time.nextVersion())
+  return retryWith(attempt, attempt.servers.time.nextVersion())
 }
 
 /**
  * Whether a removal's last attempt may have lost to an update of the value that it was to remove. While its version is
  * still in the future, only another removal can have led to a newer one.
  */
-function mayLeaveRemovedValue({ replicas, request, version }: Attempt, conflict: WriteOutcome): boolean {
+function mayLeaveRemovedValue({ servers, request, version }: Attempt, conflict: WriteOutcome): boolean {
   if (conflict.kind !== 'newer' || conflict.isInvalidation || request.isAbsent) return false
-  return timeOf(version) < replicas.time.now()
+  return timeOf(version) < servers.time.now()
 }
 
 /**
@@ -150,7 +150,7 @@ function mayLeaveRemovedValue({ replicas, request, version }: Attempt, conflict:
  * The retry itself is always needed, to stop in-flight loads and to cover a record that ties with the other removal.
  */
 export function overtake(attempt: Attempt, conflict: Newer): Retry {
-  const { time } = attempt.replicas
+  const { time } = attempt.servers
   if (conflict.isInvalidation || attempt.request.isAbsent) return retryWith(attempt, time.nextVersion())
   return retryWith(attempt, overtakingVersion(time, conflict.version, attempt.history.overtakes + 1), true)
 }
@@ -174,6 +174,6 @@ function lostToConcurrentLoad({ request, version }: Attempt, conflict: WriteOutc
  */
 function retryValidFill(attempt: Attempt, conflict: WriteOutcome): Decision {
   if (conflict.kind !== 'older' || isLastAttempt(attempt)) return giveWay(attempt, conflict)
-  const { replicas, write } = attempt
-  return retryWith(attempt, loadedVersionOf(write.expected!, conflict.version, replicas.deps.random()))
+  const { servers, write } = attempt
+  return retryWith(attempt, loadedVersionOf(write.expected!, conflict.version, servers.deps.random()))
 }

@@ -2,10 +2,10 @@
 import type { KeySpace } from '../../format/keys.js'
 import { instantOf, type Version } from '../../format/version.js'
 import type { OperationContext } from '../../per-server/operation-context.js'
-import type { Replica } from '../../per-server/replica.js'
+import type { Server } from '../../per-server/server.js'
 import type { Write } from '../../per-server/write.js'
-import type { ReplicaSet } from '../replica-set.js'
-import { replicate } from './replicate.js'
+import type { ServerSet } from '../server-set.js'
+import { writeRecord } from './write-record.js'
 import type { WriteRequest } from './write-request.js'
 
 export interface MarkerTarget {
@@ -17,14 +17,14 @@ export interface MarkerTarget {
 
 /** Sends an invalidation to all servers. Resolves to `true` if it affected records that never expire. */
 export function invalidateMarker(
-  replicas: ReplicaSet,
+  servers: ServerSet,
   space: KeySpace,
   { id, marker, write }: MarkerTarget,
   version: Version,
   call: OperationContext,
 ): Promise<boolean> {
-  const queue = (replica: Replica, missed: Version): void => {
-    replica.retryQueue.add({ id, marker, version: missed, send: () => replica.store(() => write(missed)) })
+  const queue = (server: Server, missed: Version): void => {
+    server.retryQueue.add({ id, marker, version: missed, send: () => server.store(() => write(missed)) })
   }
 
   const request: WriteRequest = {
@@ -36,12 +36,12 @@ export function invalidateMarker(
     make: write,
     queue,
   }
-  return replicate(replicas, request, call).then((result) => {
+  return writeRecord(servers, request, call).then((result) => {
     // A `clear` isn't repeated, because it may cover originals in nested namespaces.
     if (!call.isOriginal && !space.markers.includes(marker)) {
-      for (const { recentRemovals } of replicas.all) recentRemovals.add({ id, marker, version: result.version, write })
+      for (const { recentRemovals } of servers.all) recentRemovals.add({ id, marker, version: result.version, write })
     }
-    replicas.known.learn(marker, instantOf(result.version))
+    servers.known.learn(marker, instantOf(result.version))
     return result.isImmortal
   })
 }

@@ -7,7 +7,7 @@
  */
 import { CacheTransactionError } from '@mtaio/exceptions'
 import { counterOf, FUTURE_DATED, MAX_COUNTER, makeVersion, timeOf, type Version } from '../../format/version.js'
-import { type ClusterClock, MAX_LEAD } from '../../per-server/clock/cluster-clock.js'
+import { MAX_LEAD, type SharedClock } from '../../per-server/clock/shared-clock.js'
 
 /**
  * The first retry is dated this many ms in the future, and each further one multiplies that by the same number. It
@@ -23,7 +23,7 @@ const COUNTER_LEAD = 4096
  * @param newer - The version that the server reported.
  * @param retry - 1 for the first retry.
  */
-export function overtakingVersion(time: ClusterClock, newer: Version, retry: number): Version {
+export function overtakingVersion(time: SharedClock, newer: Version, retry: number): Version {
   leadInCounter(time, newer, retry)
   return time.versionAhead(leadOf(retry))
 }
@@ -41,7 +41,7 @@ function leadOf(retry: number): number {
  * Makes the client's next version skip some counter values after `newer`. Versions may already be in the future, as after
  * a `clear`. Clients then keep that timestamp and only raise its counter, so a retry needs a lead there.
  */
-export function leadInCounter(time: ClusterClock, newer: Version, retry: number): void {
+export function leadInCounter(time: SharedClock, newer: Version, retry: number): void {
   const counter = counterOf(newer) + COUNTER_LEAD * retry
   const carry = counter >>> 16
   time.observe(makeVersion(timeOf(newer) + carry, (counter & MAX_COUNTER) | (carry * FUTURE_DATED), 0))

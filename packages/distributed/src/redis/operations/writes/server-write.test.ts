@@ -7,9 +7,9 @@ import { DELETION, VERSION_AT } from '../../format/envelope.js'
 import { spaceAt } from '../../format/keys.js'
 import { Opcode } from '../../format/script-arguments.js'
 import { copyVersion, makeVersion, NO_VERSION, timeOf, type Version } from '../../format/version.js'
-import type { WriteHandler } from '../../per-server/replica.js'
+import type { WriteHandler } from '../../per-server/server.js'
 import { DONE, type WriteOutcome } from '../../per-server/write.js'
-import { replicate } from './replicate.js'
+import { writeRecord } from './write-record.js'
 import type { WriteRequest } from './write-request.js'
 
 const space = spaceAt('c', '')
@@ -19,12 +19,12 @@ const versionOf = ({ write }: WriteHandler) => copyVersion(write.envelope, VERSI
 
 /** Starts a write to a cache's only server, and lets the test respond to it in order. */
 function write(kind: WriteRequest['kind'], make: WriteRequest['make'] = store) {
-  const { replicas, clock } = new ScriptedNodes(['a'])
-  replicas.time.measured('a', NOW, 0)
-  const server = replicas.all[0]!
+  const { servers, clock } = new ScriptedNodes(['a'])
+  servers.time.measured('a', NOW, 0)
+  const server = servers.all[0]!
   const waiting: WriteHandler[] = []
   server.write = (handler) => void waiting.push(handler)
-  const result = replicate(replicas, { kind, space, name: 'k', version: FIRST, make }, replicas.call())
+  const result = writeRecord(servers, { kind, space, name: 'k', version: FIRST, make }, servers.call())
   const answer = (outcome: WriteOutcome) => {
     const handler = waiting.shift()!
     handler.onOutcome(server, outcome)

@@ -9,9 +9,9 @@ import { markRefused } from '../../../store/outcome.js'
 import { compareVersions, NO_VERSION, newest, type Version } from '../../format/version.js'
 import type { OperationContext } from '../../per-server/operation-context.js'
 import { buildHardDelete } from '../../per-server/record-writes.js'
-import type { Replica, WriteHandler } from '../../per-server/replica.js'
+import type { Server, WriteHandler } from '../../per-server/server.js'
 import type { Write, WriteOutcome } from '../../per-server/write.js'
-import type { ReplicaSet } from '../replica-set.js'
+import type { ServerSet } from '../server-set.js'
 import {
   type Attempt,
   conflictRuleOf,
@@ -25,7 +25,7 @@ import type { WriteRequest, WriteResult } from './write-request.js'
 
 /** What all attempts at one write have in common. */
 export interface WriteJob {
-  readonly replicas: ReplicaSet
+  readonly servers: ServerSet
   readonly request: WriteRequest
   readonly call: OperationContext
   readonly resolve: (result: WriteResult) => void
@@ -35,7 +35,7 @@ export interface WriteJob {
 }
 
 export abstract class WriteAttempt implements Attempt, WriteHandler {
-  readonly replicas: ReplicaSet
+  readonly servers: ServerSet
   readonly request: WriteRequest
   readonly call: OperationContext
   readonly write: Write
@@ -51,7 +51,7 @@ export abstract class WriteAttempt implements Attempt, WriteHandler {
     readonly version: Version,
     readonly history: History,
   ) {
-    this.replicas = job.replicas
+    this.servers = job.servers
     this.request = job.request
     this.call = job.call
     this.write = job.request.make(version)
@@ -62,9 +62,9 @@ export abstract class WriteAttempt implements Attempt, WriteHandler {
   }
 
   abstract start(): void
-  abstract onOutcome(server: Replica, outcome: WriteOutcome): void
-  abstract onWriteError(server: Replica, error: CacheError, mayHaveRun: boolean): void
-  abstract onSlow(server: Replica): void
+  abstract onOutcome(server: Server, outcome: WriteOutcome): void
+  abstract onWriteError(server: Server, error: CacheError, mayHaveRun: boolean): void
+  abstract onSlow(server: Server): void
 
   /** Returns a handler that sends another write in this attempt's place. */
   protected handlerOf(write: Write): WriteHandler {
@@ -96,7 +96,7 @@ export abstract class WriteAttempt implements Attempt, WriteHandler {
     if (outcome.kind === 'done') this.#isImmortal ||= outcome.isImmortal === true
     else if (outcome.kind === 'missing') this.#isPartial = true
     else if (!conflictRuleOf(this).countsAsStored(this, outcome, copies)) {
-      if (outcome.kind !== 'invalidated') this.replicas.time.observe(outcome.version)
+      if (outcome.kind !== 'invalidated') this.servers.time.observe(outcome.version)
       return false
     }
     return true
@@ -129,10 +129,10 @@ export abstract class WriteAttempt implements Attempt, WriteHandler {
    * on one replica, an earlier attempt may have been stored, and a response may have been lost.
    */
   protected fail(error: CacheError, copies: number): void {
-    const { replicas, request } = this
+    const { servers, request } = this
     const isRefused = copies === 0 && !this.mayHaveRun && isFirstAttempt(this) && request.kind !== 'copy'
     if (!isRefused && request.kind === 'set' && !isRemoval(this))
-      replicas.newestFailedWrite = newest(replicas.newestFailedWrite, this.version)
+      servers.newestFailedWrite = newest(servers.newestFailedWrite, this.version)
     this.job.reject(isRefused ? markRefused(error) : error)
   }
 }

@@ -1,7 +1,7 @@
-/** The input and the result of a write (`replicate.ts`). */
+/** The input and the result of a write (`write-record.ts`). */
 import type { KeySpace } from '../../format/keys.js'
 import type { Version } from '../../format/version.js'
-import type { Replica } from '../../per-server/replica.js'
+import type { Server } from '../../per-server/server.js'
 import type { Write } from '../../per-server/write.js'
 
 export interface WriteRequest {
@@ -16,7 +16,7 @@ export interface WriteRequest {
    */
   readonly kind: 'set' | 'change' | 'fill' | 'copy' | 'invalidation'
   readonly space: KeySpace
-  /** The key within its namespace. It selects the replicas, unless `isForAllServers` is set. */
+  /** The key within its namespace. It selects the servers, unless `isForAllServers` is set. */
   readonly name: string
   readonly isForAllServers?: boolean | undefined
   /** The version of the first attempt. */
@@ -46,9 +46,9 @@ export interface WriteRequest {
   /** For a deletion: the key has no live value, so a retry doesn't need a future version. */
   readonly isAbsent?: boolean | undefined
   /** For a `'copy'`, the coordinator: the replica that already has the record. */
-  readonly coordinator?: Replica | undefined
+  readonly coordinator?: Server | undefined
   /** With `isForAllServers`: queues the write for a server that has missed it. */
-  readonly queue?: ((replica: Replica, version: Version) => void) | undefined
+  readonly queue?: ((server: Server, version: Version) => void) | undefined
 }
 
 export interface WriteResult {
@@ -59,7 +59,7 @@ export interface WriteResult {
   readonly kind: 'stored' | 'changed' | 'invalidated'
   /** The version of the last attempt. */
   readonly version: Version
-  /** Whether the write changes only the header of a record, and a replica did not have that record. */
+  /** Whether the write changes only the header of a record, and a server did not have that record. */
   readonly isPartial: boolean
   /** Whether an invalidation affected records that never expire. */
   readonly isImmortal: boolean

@@ -1,5 +1,5 @@
 import type { Version } from '../../format/version.js'
-import type { ClusterClock } from './cluster-clock.js'
+import type { SharedClock } from './shared-clock.js'
 
 /**
  * Reserves a version for a deletion or invalidation that just failed and will be retried. This client's later writes
@@ -9,7 +9,7 @@ import type { ClusterClock } from './cluster-clock.js'
  *
  * @param ahead - how far the version's timestamp is ahead of the servers' time, in ms
  */
-export function versionOfFailure(time: ClusterClock, ahead: number): () => Version {
+export function versionOfFailure(time: SharedClock, ahead: number): () => Version {
   if (!time.isKnown) return time.versionAheadOnceKnown(ahead)
   const version = time.versionAhead(ahead)
   return () => version

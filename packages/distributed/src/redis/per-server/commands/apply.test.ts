@@ -10,11 +10,11 @@ it.each([
   [1, true],
 ])('after a failed move, a batch with %d accepted writes has mayHaveRun: %s', async (accepted, mayHaveRun) => {
   const nodes = new ScriptedNodes(['a'])
-  const { replicas } = nodes
+  const { servers } = nodes
   const entry = entryWith({ payload: new Uint8Array(LARGE_RECORD) })
   const writes = ['c:1', 'c:2'].map((key) => storeOperation(key, entry, at(1), NO_MARKERS))
-  const rules = replicas.slotStrategy.scriptRules()
-  const applied = applyMovingLarge(replicas.all[0]!, writes, replicas.call(), rules)
+  const rules = servers.slotStrategy.scriptRules()
+  const applied = applyMovingLarge(servers.all[0]!, writes, servers.call(), rules)
   for (const listenersCheck of await nodes.take('GET')) listenersCheck.onReply(null)
   const error = new CacheConnectionError('cannot save', { code: 'MISCONF' })
   for (const { onError } of await nodes.take('EVAL')) onError(error, false)

@@ -11,7 +11,7 @@ import { KeySpace } from '../../format/keys.js'
 import { NO_MARKERS, Opcode } from '../../format/script-arguments.js'
 import { copyVersion, makeVersion, NO_VERSION, timeOf } from '../../format/version.js'
 import type { Reply } from '../../transport/protocol/reply.js'
-import type { Replica } from '../replica.js'
+import type { Server } from '../server.js'
 
 export interface Document {
   readonly content: unknown
@@ -38,7 +38,7 @@ export function contentOf(reply: Reply | undefined): unknown {
  * @param change - returns the new document, or `undefined` to leave it unchanged; called again after each conflict
  */
 export async function changeDocument(
-  server: Replica,
+  server: Server,
   key: string,
   change: (content: unknown) => Document | undefined,
 ): Promise<CacheError | undefined> {

@@ -5,14 +5,14 @@
 import { firstKeyOf } from '../../transport/protocol/command-keys.js'
 import type { Command } from '../../transport/protocol/reply.js'
 import type { Transport } from '../../transport/transport.js'
-import type { ClusterClock } from '../clock/cluster-clock.js'
+import type { SharedClock } from '../clock/shared-clock.js'
 
 /** The idle time after which a load balancer may have dropped a connection, in ms. */
 const IDLE = 30_000
 
 export class IdleConnections {
   /**
-   * When each Redis Cluster master last responded, by `ClusterClock.elapsed`. Outside a cluster, the map's only key is
+   * When each Redis Cluster master last responded, by `SharedClock.elapsed`. Outside a cluster, the map's only key is
    * `undefined`.
    */
   readonly #answeredAt = new Map<string | undefined, number>()
@@ -21,7 +21,7 @@ export class IdleConnections {
 
   constructor(
     private readonly server: string,
-    private readonly deps: { readonly transport: Transport; readonly time: ClusterClock },
+    private readonly deps: { readonly transport: Transport; readonly time: SharedClock },
   ) {}
 
   answered(command: Command): void {

@@ -2,10 +2,10 @@ import { systemClock } from '@mtaio/core/engine'
 import { describe, expect, it } from 'vitest'
 import { STAMPS_AT } from '../../format/envelope.js'
 import { type MissedWriteNote, noteKeyOf } from '../../format/note.js'
-import type { ClusterClock } from '../../per-server/clock/cluster-clock.js'
+import type { SharedClock } from '../../per-server/clock/shared-clock.js'
 import { Timers } from '../../per-server/clock/timers.js'
 import { Latency } from '../../per-server/health/latency.js'
-import type { Replica } from '../../per-server/replica.js'
+import type { Server } from '../../per-server/server.js'
 import { NotePoller } from './note-poller.js'
 
 const START = 1_000_000
@@ -18,8 +18,8 @@ async function isNewsAt(now: number, times: Pick<MissedWriteNote, 'at' | 'since'
   const server = { isUp: true, internalKeys, restartCheck: { isDone: true, connection: 1 } }
   const notes = new NotePoller({
     lists: { read: async () => undefined },
-    all: ['a', 'b'].map((id) => ({ ...server, id, latency: new Latency() }) as unknown as Replica),
-    time: { now: () => now, writer: 2 } as unknown as ClusterClock,
+    all: ['a', 'b'].map((id) => ({ ...server, id, latency: new Latency() }) as unknown as Server),
+    time: { now: () => now, writer: 2 } as unknown as SharedClock,
     timers: new Timers(systemClock),
     deps: { root: 'mtaio', clock: systemClock },
   })

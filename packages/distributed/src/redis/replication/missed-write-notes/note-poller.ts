@@ -22,17 +22,17 @@ import {
   RESOLVED_NOTE_TTL,
   supersedes,
 } from '../../format/note.js'
-import type { ClusterClock } from '../../per-server/clock/cluster-clock.js'
+import type { SharedClock } from '../../per-server/clock/shared-clock.js'
 import type { Timers } from '../../per-server/clock/timers.js'
 import { contentOf } from '../../per-server/documents/documents.js'
-import type { Replica } from '../../per-server/replica.js'
+import type { Server } from '../../per-server/server.js'
 import { isForbidden } from '../../transport/errors.js'
 
-/** The part of a `ReplicaSet` that is used here. */
-interface Replicas {
-  readonly all: readonly Replica[]
-  readonly lists: { read(server: Replica): Promise<void> }
-  readonly time: ClusterClock
+/** The part of a `ServerSet` that is used here. */
+interface ServerSetView {
+  readonly all: readonly Server[]
+  readonly lists: { read(server: Server): Promise<void> }
+  readonly time: SharedClock
   readonly timers: Timers
   readonly deps: { readonly root: string; readonly clock: Required<Clock> }
 }
@@ -117,16 +117,16 @@ export class NotePoller {
   readonly listeners = new Set<(isNews: boolean) => void>()
   #named: ReadonlySet<string> = new Set()
   #behind: ReadonlySet<string> = new Set()
-  readonly #polls = new WeakMap<Replica, Poll>()
+  readonly #polls = new WeakMap<Server, Poll>()
   readonly #keys: readonly string[]
 
-  constructor(private readonly replicas: Replicas) {
-    const { root } = replicas.deps
+  constructor(private readonly servers: ServerSetView) {
+    const { root } = servers.deps
     this.#keys = [fallbackFlagKey(root), ...noteKeysOf(root)]
   }
 
   get isPolling(): boolean {
-    return this.replicas.all.some((server) => server.isUp && this.#pollOf(server).running !== undefined)
+    return this.servers.all.some((server) => server.isUp && this.#pollOf(server).running !== undefined)
   }
 
   /** Whether an unresolved note says that the server may have missed other clients' changes. */
@@ -138,7 +138,7 @@ export class NotePoller {
    * Whether the server may have restarted and not been resynced yet. After a reconnect, this is assumed until the
    * client has checked for a restart and then polled the server's notes.
    */
-  mayAwaitResync(server: Replica): boolean {
+  mayAwaitResync(server: Server): boolean {
     const isKnown = this.#pollOf(server).connection === server.restartCheck.connection
     return !isKnown || this.restarts.some(({ servers, isTentative }) => !isTentative && servers.includes(server.id))
   }
@@ -147,18 +147,18 @@ export class NotePoller {
    * Whether the server was empty when the cache started without another one, and hasn't been resynced since.
    * `mayAwaitResync` ignores this, or a new cache couldn't count or lock beside a dead server.
    */
-  mayHaveBeenEmptied({ id }: Replica): boolean {
+  mayHaveBeenEmptied({ id }: Server): boolean {
     return this.restarts.some(({ servers, isTentative }) => isTentative && servers.includes(id))
   }
 
   /** Whether the server has missed changes that no client will deliver. */
-  hasLostChanges({ id }: Replica): boolean {
-    const now = this.replicas.time.now()
+  hasLostChanges({ id }: Server): boolean {
+    const now = this.servers.time.now()
     return this.standing.some((note) => note.servers.includes(id) && !mayBeDelivered(note, now))
   }
 
   /** Whether the server may lack an entry for another reason than its deletion: a missed write or a restart. */
-  mayLackEntries(server: Replica): boolean {
+  mayLackEntries(server: Server): boolean {
     return this.names(server) || this.mayAwaitResync(server)
   }
 
@@ -166,24 +166,24 @@ export class NotePoller {
    * Returns the time of the newest change from another client that the server may have missed, in ms since the epoch,
    * or 0 if there's none.
    */
-  missedUntil({ id }: Replica): number {
+  missedUntil({ id }: Server): number {
     return Math.max(0, ...this.standing.filter(({ servers }) => servers.includes(id)).map(({ until }) => until))
   }
 
   /**
    * Whether the server may hold entries that it accepted as a fallback while their replicas were down (sloppy quorum).
    */
-  wasFallback(server: Replica): boolean {
+  wasFallback(server: Server): boolean {
     return this.#pollOf(server).wasFallback
   }
 
   /** Records that the server is acting as a fallback, without waiting for the next poll to show it. */
-  noteFallback(server: Replica): void {
+  noteFallback(server: Server): void {
     this.#pollOf(server).wasFallback = true
   }
 
   /** Whether the server had this revision of a note at the last poll. */
-  isOn(server: Replica, note: MissedWriteNote): boolean {
+  isOn(server: Server, note: MissedWriteNote): boolean {
     return this.#pollOf(server).notes.some((each) => each.writer === note.writer && !supersedes(note, each))
   }
 
@@ -191,12 +191,12 @@ export class NotePoller {
    * Whether the server's notes about missed writes were read within `MIN_RECORD_RETENTION`. That's recent enough,
    * because the records of any later writes haven't expired yet, so a read finds them directly.
    */
-  hasRead(server: Replica): boolean {
+  hasRead(server: Server): boolean {
     return this.#ageOf(this.#pollOf(server).readAt) < MIN_RECORD_RETENTION
   }
 
   /** Whether the last poll of the server has failed or was forbidden. */
-  hasPollFailed(server: Replica): boolean {
+  hasPollFailed(server: Server): boolean {
     return this.#pollOf(server).hasFailed
   }
 
@@ -204,18 +204,18 @@ export class NotePoller {
    * Whether the server responds to commands, but its notes haven't been read within `MAX_AGE`. They could reveal that
    * another replica has missed writes, so a read must not rely on that replica alone.
    */
-  readonly areMissingFrom = (server: Replica): boolean => {
+  readonly areMissingFrom = (server: Server): boolean => {
     const { running, readAt, answers } = this.#pollOf(server)
     if (!server.isAvailable || this.#ageOf(readAt) < MAX_AGE) return false
     return running === undefined || server.latency.answers > answers
   }
 
   /** Polls the servers that are up, even if a poll isn't due. */
-  async pollNow(servers: readonly Replica[] = this.replicas.all): Promise<void> {
-    const pollAnew = async (server: Replica): Promise<void> => {
+  async pollNow(servers: readonly Server[] = this.servers.all): Promise<void> {
+    const pollAnew = async (server: Server): Promise<void> => {
       const poll = this.#pollOf(server)
       if (poll.running !== undefined) await poll.running
-      poll.running ??= this.#poll(server, poll, this.replicas.time.now())
+      poll.running ??= this.#poll(server, poll, this.servers.time.now())
       await poll.running
     }
     await Promise.all(servers.filter(({ isUp }) => isUp).map(pollAnew))
@@ -223,7 +223,7 @@ export class NotePoller {
 
   /** Starts the polls that are due. Only call this once it's known whether the servers use hash slots. */
   refresh(): void {
-    const { all, time } = this.replicas
+    const { all, time } = this.servers
     if (all.length === 1) return
     const now = time.now()
     for (const server of all) {
@@ -240,23 +240,23 @@ export class NotePoller {
    * most half of the time until `deadline`.
    */
   whenKnown(deadline: number): Promise<unknown> | undefined {
-    const { all, deps } = this.replicas
+    const { all, deps } = this.servers
     if (all.length === 1 || !all.some(this.#isOutOfDate)) return undefined
     // A server may have come back since the call began.
     this.refresh()
     return this.#awaitPolls((deps.clock.now() + deadline) / 2, all.filter(this.#isOutOfDate))
   }
 
-  readonly #isOutOfDate = (server: Replica): boolean =>
+  readonly #isOutOfDate = (server: Server): boolean =>
     server.isUp && this.#ageOf(this.#pollOf(server).readAt) >= MAX_AGE
 
   /**
    * Waits for the running polls of `servers`, until `limit` at most. The wait is recomputed after each poll, because
    * its notes may show that one of the other servers is failing.
    */
-  #awaitPolls(limit: number, servers: readonly Replica[]): Promise<unknown> | undefined {
-    const { timers, deps } = this.replicas
-    const endOf = (server: Replica): number => Math.min(limit, this.#pollOf(server).sentAt + this.#pollWaitFor(server))
+  #awaitPolls(limit: number, servers: readonly Server[]): Promise<unknown> | undefined {
+    const { timers, deps } = this.servers
+    const endOf = (server: Server): number => Math.min(limit, this.#pollOf(server).sentAt + this.#pollWaitFor(server))
     const awaited = servers.filter((server) => this.#pollOf(server).running && endOf(server) > deps.clock.now())
     if (awaited.length === 0) return undefined
     const ended = Promise.race(awaited.map((server) => this.#pollOf(server).running!.then(() => server)))
@@ -275,19 +275,19 @@ export class NotePoller {
    * `NOTE_LEASE` that the server is failing. Older reports don't count: the server may have recovered, and may now be
    * the only one that knows about another server's missed writes.
    */
-  #pollWaitFor(server: Replica): number {
+  #pollWaitFor(server: Server): number {
     const showsFault = ({ servers, isAbandoned, at, since }: MissedWriteNote): boolean =>
       servers.includes(server.id) && this.#ageOf(at) < NOTE_LEASE && (isAbandoned || at - since >= LASTING_FAULT)
     return this.standing.some(showsFault) ? SHORT_POLL_WAIT : Math.max(POLL_WAIT, server.slowAfter())
   }
 
-  async #poll(server: Replica, poll: Poll, startedAt: number): Promise<void> {
+  async #poll(server: Server, poll: Poll, startedAt: number): Promise<void> {
     poll.startedAt = startedAt
-    poll.sentAt = this.replicas.deps.clock.now()
+    poll.sentAt = this.servers.deps.clock.now()
     poll.answers = server.latency.answers
     const { isDone, connection } = server.restartCheck
     const reading = Promise.all(this.#keys.map((key) => server.internalKeys.get(key)))
-    const [results] = await Promise.all([reading, this.replicas.lists.read(server)])
+    const [results] = await Promise.all([reading, this.servers.lists.read(server)])
     poll.running = undefined
     poll.hasFailed = results.some(({ error }) => error !== undefined)
     if (results.some(({ error }) => error !== undefined && !isForbidden(error))) return
@@ -305,7 +305,7 @@ export class NotePoller {
   }
 
   #merge(): void {
-    const { all, time } = this.replicas
+    const { all, time } = this.servers
     const latest = new Map<number, MissedWriteNote>()
     for (const server of all) {
       const { notes, readAt } = this.#pollOf(server)
@@ -339,10 +339,10 @@ export class NotePoller {
 
   /** Returns the age of `time` as an absolute value, because the cluster clock can also be corrected backward. */
   #ageOf(time: number): number {
-    return Math.abs(this.replicas.time.now() - time)
+    return Math.abs(this.servers.time.now() - time)
   }
 
-  #pollOf(server: Replica): Poll {
+  #pollOf(server: Server): Poll {
     let poll = this.#polls.get(server)
     if (poll === undefined) {
       poll = {

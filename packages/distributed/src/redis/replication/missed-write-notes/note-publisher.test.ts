@@ -1,13 +1,13 @@
 import { systemClock } from '@mtaio/core/engine'
 import { expect, it } from 'vitest'
 import { Latency } from '../../per-server/health/latency.js'
-import type { Replica } from '../../per-server/replica.js'
+import type { Server } from '../../per-server/server.js'
 import { NotePublisher } from './note-publisher.js'
 
-function serverWith(roundTrip: number): Replica {
+function serverWith(roundTrip: number): Server {
   const latency = new Latency()
   latency.record(roundTrip)
-  return { latency } as Replica
+  return { latency } as Server
 }
 
 it.each([

@@ -12,18 +12,18 @@ import {
   noteKeyOf,
   RENEW_EVERY,
 } from '../../format/note.js'
-import type { ClusterClock } from '../../per-server/clock/cluster-clock.js'
+import type { SharedClock } from '../../per-server/clock/shared-clock.js'
 import type { Timers } from '../../per-server/clock/timers.js'
 import { storeNote } from '../../per-server/documents/store-note.js'
 import { type OperationContext, RETRY_PAUSES } from '../../per-server/operation-context.js'
-import type { Replica } from '../../per-server/replica.js'
+import type { Server } from '../../per-server/server.js'
 import { mayEventuallySucceed } from '../../transport/errors.js'
 
-/** The part of a `ReplicaSet` that is used here. */
-interface Replicas {
-  readonly all: readonly Replica[]
-  readonly notes: { names(server: Replica): boolean }
-  readonly time: ClusterClock
+/** The part of a `ServerSet` that is used here. */
+interface ServerSetView {
+  readonly all: readonly Server[]
+  readonly notes: { names(server: Server): boolean }
+  readonly time: SharedClock
   readonly timers: Timers
   readonly isClosed: boolean
   readonly deps: { readonly root: string; readonly clock: Required<Clock>; readonly isVisitor?: boolean | undefined }
@@ -32,9 +32,9 @@ interface Replicas {
 /** A write or invalidation that hasn't reached all of its servers yet. */
 export interface PartialWrite {
   /** The servers that don't have the change. For each of them, it's either queued or still in flight. */
-  readonly lacking: readonly Replica[]
+  readonly lacking: readonly Server[]
   /** The servers that have stored the change. */
-  readonly storedOn: readonly Replica[]
+  readonly storedOn: readonly Server[]
   /** The number of servers required for the change's quorum. */
   readonly needed: number
   /** The timestamp of the change's version, in ms since the epoch. */
@@ -72,13 +72,13 @@ export class NotePublisher {
   /** Whether an acknowledged change that the note covers may have missed a key's only server. */
   #hasMissedAll = false
   #cancelRenewal: CancelTimer | undefined
-  readonly #holders = new Map<Replica, Holder>()
+  readonly #holders = new Map<Server, Holder>()
   /** See `namedSince`. The keys are server IDs. */
   readonly #namedSince = new Map<string, number>()
   /** For each server, the writes that have reached their quorum but are still awaiting its response, oldest first. */
-  readonly #stragglers = new Map<Replica, Set<{ readonly since: number; readonly answered: Promise<void> }>>()
+  readonly #stragglers = new Map<Server, Set<{ readonly since: number; readonly answered: Promise<void> }>>()
 
-  constructor(private readonly replicas: Replicas) {}
+  constructor(private readonly servers: ServerSetView) {}
 
   /** This client's note about undelivered changes, or `undefined` if it isn't currently renewing one. */
   get standing(): MissedWriteNote | undefined {
@@ -89,16 +89,16 @@ export class NotePublisher {
    * Returns since when a stored copy of this client's note has named the server, in ms on the monotonic clock, or
    * `undefined` if none does.
    */
-  namedSince({ id }: Replica): number | undefined {
+  namedSince({ id }: Server): number | undefined {
     return this.#namedSince.get(id)
   }
 
   /**
    * Tracks a change as undelivered to a server until `answered` resolves. By then, the change must be stored or queued.
    */
-  expect(server: Replica, answered: Promise<void>): void {
+  expect(server: Server, answered: Promise<void>): void {
     const open = this.#stragglers.getOrInsertComputed(server, () => new Set())
-    const straggler = { since: this.replicas.deps.clock.now(), answered }
+    const straggler = { since: this.servers.deps.clock.now(), answered }
     open.add(straggler)
     void answered.then(() => open.delete(straggler))
   }
@@ -107,17 +107,17 @@ export class NotePublisher {
    * Whether `server` is too slow to wait for: an earlier write has been pending there for `STRAGGLER_WAIT`, or it
    * typically responds that much later than `fasterServer`, which has stored the write.
    */
-  isLate(server: Replica, fasterServer: Replica): boolean {
+  isLate(server: Server, fasterServer: Server): boolean {
     if (this.#waitedFor(server) >= STRAGGLER_WAIT) return true
-    const usual = ({ latency }: Replica): number => latency.quantile(0.5) ?? 0
+    const usual = ({ latency }: Server): number => latency.quantile(0.5) ?? 0
     // The 20% margin allows for error in the estimated median latencies.
     return usual(server) > 1.2 * (usual(fasterServer) + STRAGGLER_WAIT)
   }
 
   /** Returns how long the oldest pending write has waited for the server since reaching its quorum, in ms. */
-  #waitedFor(server: Replica): number {
+  #waitedFor(server: Server): number {
     const [oldest] = this.#stragglers.get(server) ?? []
-    return oldest === undefined ? 0 : this.replicas.deps.clock.now() - oldest.since
+    return oldest === undefined ? 0 : this.servers.deps.clock.now() - oldest.since
   }
 
   /**
@@ -127,7 +127,7 @@ export class NotePublisher {
    * @throws CacheQuorumError if the note can't be stored in time.
    */
   leave(partialWrite: PartialWrite, call: OperationContext): Promise<void> | undefined {
-    if (this.replicas.deps.isVisitor) return undefined
+    if (this.servers.deps.isVisitor) return undefined
     this.#newest = Math.max(this.#newest, partialWrite.time)
     // With replication, a change that misses all of a key's replicas is rejected, so their entries needn't be given up.
     this.#hasMissedAll ||= call.quorums.replicationFactor === 1
@@ -143,8 +143,8 @@ export class NotePublisher {
   }
 
   async #close(): Promise<void> {
-    const { notes, timers, deps } = this.replicas
-    const deliver = async (server: Replica): Promise<void> => {
+    const { notes, timers, deps } = this.servers
+    const deliver = async (server: Server): Promise<void> => {
       // Skip a server that other clients can't reach either. Waiting for it would delay the exit of every short-lived
       // process during a long outage.
       if (!server.isUp && server.isReplicated && notes.names(server)) return
@@ -159,7 +159,7 @@ export class NotePublisher {
 
   /** Waits for the revisions that are on their way to servers that are up. Returns `undefined` if there are none. */
   #finishPublishing(): Promise<unknown> | undefined {
-    const { timers, deps } = this.replicas
+    const { timers, deps } = this.servers
     const storing = [...this.#holders].flatMap(([{ isUp }, { running }]) => (isUp && running ? [running] : []))
     if (storing.length === 0) return undefined
     const wait = isResolvedNote(this.#note!) ? RESOLVING_TIME : CLOSING_TIME
@@ -171,13 +171,13 @@ export class NotePublisher {
     return note.reachedOne === true && this.#hasMissedAll
   }
 
-  get #named(): Replica[] {
-    return this.replicas.all.filter(({ id }) => this.#note?.servers.includes(id))
+  get #named(): Server[] {
+    return this.servers.all.filter(({ id }) => this.#note?.servers.includes(id))
   }
 
-  #owes(server: Replica): boolean {
+  #owes(server: Server): boolean {
     const isOpen = server.retryQueue.size > 0 || (this.#stragglers.get(server)?.size ?? 0) > 0
-    return isOpen && this.replicas.all.includes(server)
+    return isOpen && this.servers.all.includes(server)
   }
 
   /**
@@ -192,13 +192,13 @@ export class NotePublisher {
   ): boolean {
     const owed = lacking.filter((server) => this.#owes(server))
     if (owed.length === 0) return true
-    const now = this.replicas.time.now()
+    const now = this.servers.time.now()
     const covers = (note: MissedWriteNote | undefined): boolean =>
       note !== undefined &&
       !this.#isTooMild(note) &&
       owed.every(({ id }) => note.servers.includes(id)) &&
       (!needsLease || (time <= note.until && now < note.at + NOTE_LEASE))
-    const knows = (server: Replica): boolean => {
+    const knows = (server: Server): boolean => {
       const { stored, error } = this.#holders.get(server) ?? {}
       // Skip a server that can never store the note, such as one that denies access. Otherwise, every write would
       // fail.
@@ -213,9 +213,9 @@ export class NotePublisher {
   }
 
   async #publishFor(partialWrite: PartialWrite, call: OperationContext): Promise<void> {
-    const { timers, deps, time } = this.replicas
+    const { timers, deps, time } = this.servers
     const { deadline } = call
-    while (deps.clock.now() < deadline && !this.replicas.isClosed) {
+    while (deps.clock.now() < deadline && !this.servers.isClosed) {
       const note = this.#note
       const isNamed = partialWrite.lacking.every((server) => !this.#owes(server) || note?.servers.includes(server.id))
       const fits = note !== undefined && isNamed && !this.#isTooMild(note) && partialWrite.time <= note.until
@@ -236,7 +236,7 @@ export class NotePublisher {
     // every renewal is late, so no write could succeed otherwise.
     if (!call.quorums.isStrict && this.#isKnown(partialWrite, call, false)) return
     // The change may take effect even though the call fails, so keep publishing the note.
-    if (!this.replicas.isClosed) {
+    if (!this.servers.isClosed) {
       this.#revise(partialWrite.lacking)
       this.#publish()
     }
@@ -255,8 +255,8 @@ export class NotePublisher {
    * Updates this client's note to list the servers that still have undelivered writes. If there are none, marks the
    * note as resolved.
    */
-  #revise(more: readonly Replica[], isLast = false): void {
-    const { time, deps } = this.replicas
+  #revise(more: readonly Server[], isLast = false): void {
+    const { time, deps } = this.servers
     const before = this.#note
     const now = time.now()
     const at = Math.max(Math.floor(now), (before?.at ?? 0) + 1)
@@ -283,7 +283,7 @@ export class NotePublisher {
   }
 
   readonly #renew = (): void => {
-    if (this.replicas.isClosed) return
+    if (this.servers.isClosed) return
     this.#revise([])
     this.#publish()
   }
@@ -295,9 +295,9 @@ export class NotePublisher {
    * @param required - Servers to try even if they appear to be down.
    * @returns A promise per server that resolves when the attempts on that server have finished.
    */
-  #publish(required: readonly Replica[] = []): Map<Replica, Promise<void>> {
-    const running = new Map<Replica, Promise<void>>()
-    for (const server of new Set([...this.replicas.all, ...required])) {
+  #publish(required: readonly Server[] = []): Map<Server, Promise<void>> {
+    const running = new Map<Server, Promise<void>>()
+    for (const server of new Set([...this.servers.all, ...required])) {
       if (!server.isUp && !required.includes(server)) {
         this.#queueResolvedNote(server)
         continue
@@ -309,7 +309,7 @@ export class NotePublisher {
     return running
   }
 
-  async #storeOn(server: Replica, holder: Holder): Promise<void> {
+  async #storeOn(server: Server, holder: Holder): Promise<void> {
     do {
       const note = this.#note!
       holder.error = await storeNote(server, note)
@@ -325,21 +325,21 @@ export class NotePublisher {
   #onStored(holder: Holder, note: MissedWriteNote): void {
     holder.stored = note
     const isNew = (id: string): boolean => this.#note!.servers.includes(id) && !this.#namedSince.has(id)
-    for (const id of note.servers.filter(isNew)) this.#namedSince.set(id, this.replicas.deps.clock.now())
+    for (const id of note.servers.filter(isNew)) this.#namedSince.set(id, this.servers.deps.clock.now())
   }
 
   /**
    * If this client's note is resolved, queues that update for a server that couldn't be told. Otherwise, the server
    * would come back with the unresolved note and trigger an unnecessary repair scan.
    */
-  #queueResolvedNote(server: Replica): void {
+  #queueResolvedNote(server: Server): void {
     const resolvedNote = this.#note!
     const holder = this.#holders.get(server)
     if (!isResolvedNote(resolvedNote) || holder?.stored === undefined || isResolvedNote(holder.stored)) return
-    const id = noteKeyOf(this.replicas.deps.root, resolvedNote.writer)
+    const id = noteKeyOf(this.servers.deps.root, resolvedNote.writer)
     server.retryQueue.add({
       id,
-      send: () => storeNote(server, createResolvedNote(resolvedNote, this.replicas.time.now())),
+      send: () => storeNote(server, createResolvedNote(resolvedNote, this.servers.time.now())),
     })
   }
 }

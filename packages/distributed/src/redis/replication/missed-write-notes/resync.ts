@@ -10,13 +10,13 @@ import { restartNoteFor } from '../../format/note.js'
 import type { Timers } from '../../per-server/clock/timers.js'
 import { awaitsFirstList, readListCopy } from '../../per-server/documents/server-list.js'
 import { storeNote } from '../../per-server/documents/store-note.js'
-import type { Replica } from '../../per-server/replica.js'
 import type { RestartSign } from '../../per-server/restart-check.js'
+import type { Server } from '../../per-server/server.js'
 import type { NotePoller } from './note-poller.js'
 
-/** The part of a `ReplicaSet` that is used here. */
-interface Replicas {
-  readonly all: readonly Replica[]
+/** The part of a `ServerSet` that is used here. */
+interface ServerSetView {
+  readonly all: readonly Server[]
   readonly notes: NotePoller
   readonly timers: Timers
 }
@@ -34,25 +34,25 @@ const OTHERS_GRACE = 100
  * @returns The error, if the request couldn't be stored.
  */
 export function requestResyncIfRestarted(
-  replicas: Replicas,
-  server: Replica,
+  servers: ServerSetView,
+  server: Server,
   sign: RestartSign,
 ): Promise<CacheError | undefined> {
   const { clock, isVisitor, patience } = server.deps
   // A changed run ID proves a restart. But the CLI (`isVisitor`) may know the server by an address that no other client
   // uses, so it always checks their server list first.
-  if (sign === 'another run' && !isVisitor) return requestResync(replicas, server)
-  const others = replicas.all.filter((other) => other !== server && other.isUp)
+  if (sign === 'another run' && !isVisitor) return requestResync(servers, server)
+  const others = servers.all.filter((other) => other !== server && other.isUp)
   // Request the resync as soon as one other server confirms that this one should hold entries. If we waited for a
   // server that hangs, a short-lived process could write to the empty server and exit first, and no later client would
   // notice the restart.
   let note: Promise<CacheError | undefined> | undefined
-  const consult = async (other: Replica): Promise<void> => {
-    if (await hasSharedEntries(other, server)) note ??= requestResync(replicas, server)
+  const consult = async (other: Server): Promise<void> => {
+    if (await hasSharedEntries(other, server)) note ??= requestResync(servers, server)
   }
   const noting = Promise.all(others.map(consult)).then(() => note)
   const grace = patience === undefined ? OTHERS_GRACE : patience / 2
-  return replicas.timers.until(clock.now() + grace, noting, undefined)
+  return servers.timers.until(clock.now() + grace, noting, undefined)
 }
 
 /**
@@ -61,7 +61,7 @@ export function requestResyncIfRestarted(
  *
  * A server that isn't in the list is still being added, and gets its resync with that step.
  */
-async function hasSharedEntries(other: Replica, blank: Replica): Promise<boolean> {
+async function hasSharedEntries(other: Server, blank: Server): Promise<boolean> {
   const [marker] = new KeySpace(other.deps.root).markers
   const [{ reply }, copy] = await Promise.all([other.internalKeys.get(marker!), readListCopy(other)])
   const isListed = copy === undefined || copy instanceof Error || copy.stored.list.ids.includes(blank.id)
@@ -73,8 +73,8 @@ async function hasSharedEntries(other: Replica, blank: Replica): Promise<boolean
  * is known to, but one didn't respond.
  */
 export async function wasReplicatedBefore(
-  { all }: Replicas,
-  server: Replica,
+  { all }: ServerSetView,
+  server: Server,
   time: number,
 ): Promise<boolean | CacheError> {
   const [key] = new KeySpace(server.deps.root).markers
@@ -95,7 +95,7 @@ export async function wasReplicatedBefore(
  *
  * @returns The error, if the request couldn't be stored.
  */
-export async function requestResync({ notes }: Replicas, server: Replica): Promise<CacheError | undefined> {
+export async function requestResync({ notes }: ServerSetView, server: Server): Promise<CacheError | undefined> {
   const { time } = server.deps
   if (!server.isReplicated) return undefined
   if (!time.isKnown) await server.timeCheck.join().measured

@@ -19,7 +19,7 @@ import {
   type ResponseWithMarkers,
 } from '../../format/record-status.js'
 import { copyVersion, instantOf, kindOf } from '../../format/version.js'
-import type { ReplicaResponse } from '../../per-server/redis-lookup.js'
+import type { ServerResponse } from '../../per-server/redis-lookup.js'
 import type { RemoteServer } from '../../per-server/remote-server.js'
 
 /** How many restarts a record can survive without a resync. Any larger distance means that the marker was recreated. */
@@ -39,10 +39,10 @@ export function isRestored(response: ResponseWithMarkers, markers: readonly stri
 }
 
 /** Returns the responses as they would have been without any restarts from an append-only file. */
-export function beforeRestarts<Server extends RemoteServer>(
-  responses: readonly ReplicaResponse<Server>[],
+export function beforeRestarts<Source extends RemoteServer>(
+  responses: readonly ServerResponse<Source>[],
   markers: readonly string[],
-): readonly ReplicaResponse<Server>[] {
+): readonly ServerResponse<Source>[] {
   const root = markers[0]!
   return responses.map((response) =>
     isRestored(response, markers)
@@ -56,7 +56,7 @@ export function isOnAllReplicas(
   key: string,
   record: StoredRecord,
   markers: readonly string[],
-  responses: readonly ReplicaResponse[],
+  responses: readonly ServerResponse[],
   owners: readonly RemoteServer[],
 ): boolean {
   return owners.every((owner) =>
@@ -65,7 +65,7 @@ export function isOnAllReplicas(
 }
 
 /** An older copy counts too, because the server may just have missed the newest write. A deletion would have removed it. */
-function stillHas(response: ReplicaResponse, key: string, record: StoredRecord, markers: readonly string[]): boolean {
+function stillHas(response: ServerResponse, key: string, record: StoredRecord, markers: readonly string[]): boolean {
   const own = response.record
   if (own === undefined) return false
   // A server that has lost a marker may have lost an invalidation with it.
@@ -80,7 +80,7 @@ function stillHas(response: ReplicaResponse, key: string, record: StoredRecord, 
  * Whether the server's record may derive from the load of an absent key. Such a load starts from zero or from the last
  * invalidation, so it can follow a deletion and still look older than the deleted record.
  */
-function mayBeLoaded(response: ReplicaResponse, markers: readonly string[]): boolean {
+function mayBeLoaded(response: ServerResponse, markers: readonly string[]): boolean {
   const version = copyVersion(response.record!, VERSION_AT)
   const invalidated = Math.max(...markers.map((marker) => response.marker(marker)?.invalidated ?? 0))
   return instantOf(version) <= invalidated || kindOf(version) === 'load' || kindOf(version) === 'raised-load'

@@ -3,19 +3,19 @@ import { LONG_AGO } from '@mtaio/core/engine'
 import { CacheConnectionError, type CacheError } from '@mtaio/exceptions'
 import { keptUntil } from '../../format/envelope.js'
 import type { KeySpace } from '../../format/keys.js'
-import type { ClusterClock } from '../../per-server/clock/cluster-clock.js'
+import type { SharedClock } from '../../per-server/clock/shared-clock.js'
 import type { RedisLookup } from '../../per-server/redis-lookup.js'
-import type { Replica, ReplicaDependencies } from '../../per-server/replica.js'
+import type { Server, ServerDependencies } from '../../per-server/server.js'
 import type { NotePoller } from '../missed-write-notes/note-poller.js'
 import type { OriginalsFlags } from './flags.js'
 
-/** The part of a `ReplicaSet` that is used here. */
-interface Replicas {
-  readonly all: readonly Replica[]
+/** The part of a `ServerSet` that is used here. */
+interface ServerSetView {
+  readonly all: readonly Server[]
   readonly notes: NotePoller
-  readonly time: ClusterClock
+  readonly time: SharedClock
   readonly originalsFlags: OriginalsFlags
-  readonly deps: Pick<ReplicaDependencies, 'clock' | 'quorums' | 'isVisitor'> & {
+  readonly deps: Pick<ServerDependencies, 'clock' | 'quorums' | 'isVisitor'> & {
     readonly events: { onError(error: CacheError): void }
   }
 }
@@ -28,20 +28,20 @@ const ADVICE =
 export class DiscardReporter {
   #reportedAt = LONG_AGO
   /** Each server's run when this client last knew that no server awaited a resync. */
-  #settledRuns: ReadonlyMap<Replica, number> = new Map()
+  #settledRuns: ReadonlyMap<Server, number> = new Map()
   /** The servers that have restarted since then, and were seen to await a resync. */
-  readonly #restarted = new Set<Replica>()
+  readonly #restarted = new Set<Server>()
 
-  constructor(private readonly replicas: Replicas) {
-    replicas.notes.listeners.add(() => this.#checkRestarts())
+  constructor(private readonly servers: ServerSetView) {
+    servers.notes.listeners.add(() => this.#checkRestarts())
   }
 
   /** Reports a record that a read has rejected, although all of its replicas have responded. */
-  onRejected(space: KeySpace, found: RedisLookup, owners: readonly Replica[]): void {
-    const { notes, time } = this.replicas
+  onRejected(space: KeySpace, found: RedisLookup, owners: readonly Server[]): void {
+    const { notes, time } = this.servers
     if (keptUntil(found.record!) <= time.now()) return
     // A healthy replica that lacks the key shows that the record is just a leftover from a backup.
-    const showsDeletion = (owner: Replica): boolean =>
+    const showsDeletion = (owner: Server): boolean =>
       found.responseFrom(owner)?.record === undefined && !notes.names(owner) && !notes.mayAwaitResync(owner)
     if (!found.isPossiblyStale && owners.some(showsDeletion)) return
     this.#report(
@@ -58,7 +58,7 @@ export class DiscardReporter {
 
   /** Servers that restart empty leave no record to reject, so only a client that knew them before can tell. */
   #checkRestarts(): void {
-    const { all, notes, deps, originalsFlags } = this.replicas
+    const { all, notes, deps, originalsFlags } = this.servers
     for (const server of all) {
       const hasRestarted = (this.#settledRuns.get(server) || server.run) !== server.run
       if (hasRestarted && notes.restarts.some(({ servers }) => servers.includes(server.id))) this.#restarted.add(server)
@@ -79,7 +79,7 @@ export class DiscardReporter {
   }
 
   #report(what: string): void {
-    const { clock, events, isVisitor } = this.replicas.deps
+    const { clock, events, isVisitor } = this.servers.deps
     if (isVisitor || clock.now() < this.#reportedAt + REPORT_EVERY) return
     this.#reportedAt = clock.now()
     events.onError(new CacheConnectionError(`${what}; ${ADVICE}`, { code: 'DISCARDED' }))

@@ -11,8 +11,8 @@ import { HOLDS_ORIGINALS } from '../../format/marker.js'
 import type { MarkerSource } from '../../format/record-status.js'
 import { markerOperation, Opcode } from '../../format/script-arguments.js'
 import { NO_VERSION } from '../../format/version.js'
-import type { RedisLookup, ReplicaResponse } from '../../per-server/redis-lookup.js'
-import type { Replica } from '../../per-server/replica.js'
+import type { RedisLookup, ServerResponse } from '../../per-server/redis-lookup.js'
+import type { Server } from '../../per-server/server.js'
 
 /** How long a flag is assumed to stay on a server, in ms. A new marker lasts five times as long. */
 const TRUSTED_FOR = 60_000
@@ -31,10 +31,10 @@ export function isFlagged({ markers }: KeySpace, responses: readonly MarkerSourc
 export class OriginalsFlags {
   /** Whether this client has used such a namespace. */
   areInUse = false
-  readonly #sightings = new WeakMap<KeySpace, Map<Replica, Sighting>>()
+  readonly #sightings = new WeakMap<KeySpace, Map<Server, Sighting>>()
 
   /** Flags a namespace ahead of a write, which may be the only call that its process makes. */
-  beforeWrite(space: KeySpace, owners: readonly Replica[]): void {
+  beforeWrite(space: KeySpace, owners: readonly Server[]): void {
     this.areInUse = true
     for (const server of owners) if (server.isUp && this.#isDue(space, server)) flag(space, server)
   }
@@ -42,7 +42,7 @@ export class OriginalsFlags {
   /** Flags a namespace on the servers that a read shows to lack the flag. */
   afterRead(space: KeySpace, found: RedisLookup): void {
     this.areInUse = true
-    for (const response of found.responses as readonly ReplicaResponse<Replica>[]) {
+    for (const response of found.responses as readonly ServerResponse<Server>[]) {
       const marker = response.marker(space.markers.at(-1)!)
       // Looking up a missing key mustn't create a marker.
       if (!marker && found.entry === undefined) continue
@@ -51,7 +51,7 @@ export class OriginalsFlags {
   }
 
   /** Whether the server's flag is due to be checked. If so, it isn't due again for a while. */
-  #isDue(space: KeySpace, server: Replica): boolean {
+  #isDue(space: KeySpace, server: Server): boolean {
     // With hash slots, a namespace has no single marker, and restarts aren't detected.
     if (!server.isReplicated || server.deps.isVisitor || server.slotStrategy.kind === 'slotted') return false
     const at = server.deps.clock.now()
@@ -64,7 +64,7 @@ export class OriginalsFlags {
   }
 }
 
-function flag(space: KeySpace, server: Replica): void {
+function flag(space: KeySpace, server: Server): void {
   const marker = space.markers.at(-1)!
   const group = { spaces: [marker], tags: NO_TAGS, watched: NO_TAGS }
   void server.store(() => markerOperation(Opcode.flagOriginals, unusedKeyBeside(marker), NO_VERSION, group))

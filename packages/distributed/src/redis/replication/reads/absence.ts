@@ -1,10 +1,10 @@
 /** Checks that a key which has no record can't come back with a replica that didn't respond. */
 
 import { unconfirmedError } from '../../operations/failures.js'
-import type { ReplicaSet } from '../../operations/replica-set.js'
+import type { ServerSet } from '../../operations/server-set.js'
 import type { OperationContext } from '../../per-server/operation-context.js'
 import type { RedisLookup } from '../../per-server/redis-lookup.js'
-import type { Replica } from '../../per-server/replica.js'
+import type { Server } from '../../per-server/server.js'
 
 /**
  * Returns `found` if all of the key's replicas responded, or one that should have every entry.
@@ -12,7 +12,7 @@ import type { Replica } from '../../per-server/replica.js'
  * @throws CacheConnectionError with the code `'UNCONFIRMED'` otherwise.
  */
 export async function confirmAbsence(
-  { routing, notes, timers }: ReplicaSet,
+  { routing, notes, timers }: ServerSet,
   name: string,
   found: RedisLookup,
   call: OperationContext,
@@ -20,7 +20,7 @@ export async function confirmAbsence(
   const { owners } = routing.routeOf(name)
   const answered = owners.filter((owner) => found.responseFrom(owner) !== undefined)
   const silent = owners.find((owner) => !answered.includes(owner))
-  const isIntact = (owner: Replica): boolean => !notes.mayLackEntries(owner) && !notes.mayHaveBeenEmptied(owner)
+  const isIntact = (owner: Server): boolean => !notes.mayLackEntries(owner) && !notes.mayHaveBeenEmptied(owner)
   if (silent === undefined || answered.some(isIntact)) return found
   // After a new connection, a server only counts as intact once its notes have been read.
   await timers.until(call.deadline, notes.pollNow(answered), undefined)

@@ -11,8 +11,8 @@ import { readRecord } from '../../operations/reads/read-record.js'
 const space = new KeySpace('c')
 const [ROOT, TAG, KEY] = [space.markers[0]!, space.tagMarkerOf('t'), space.keyOf('k')]
 
-function read({ replicas }: ScriptedNodes, name = 'k') {
-  return readRecord(replicas, { space, name, key: space.keyOf(name) }, replicas.call())
+function read({ servers }: ScriptedNodes, name = 'k') {
+  return readRecord(servers, { space, name, key: space.keyOf(name) }, servers.call())
 }
 
 /** Responds to an MGET as a server that holds these keys. */
@@ -57,15 +57,15 @@ it("a read uses a fallback server once the key's only replica is down", async ()
   const firstRead = await nextRead(nodes)
   firstRead.onError(loading(), false)
   const fallbackRead = await nextRead(nodes)
-  expect(fallbackRead.node).toBe(nodes.replicas.routing.routeOf('k').all[1]!.id)
+  expect(fallbackRead.node).toBe(nodes.servers.routing.routeOf('k').all[1]!.id)
   answer(fallbackRead, { [KEY]: encodeRecord(DELETION, at(1), space.placeOf(KEY)) })
   expect((await found).version).toEqual(at(1))
 })
 
 it('a read waits for a replica with queued retries if the other replica missed the write', async () => {
   const nodes = new ScriptedNodes(['a', 'b', 'c'])
-  const behind = nodes.replicas.routing.routeOf('k').owners[0]!
-  nodes.replicas.time.measured(behind.id, NOW, 0)
+  const behind = nodes.servers.routing.routeOf('k').owners[0]!
+  nodes.servers.time.measured(behind.id, NOW, 0)
   behind.retryQueue.add({ id: KEY, send: async () => undefined })
   const found = read(nodes)
   answer(await nextRead(nodes), { [KEY]: encodeRecord(GAP, at(1), space.placeOf(KEY)) })

@@ -44,8 +44,8 @@ import { ReadAttempt } from '../../operations/reads/read-attempt.js'
 import type { Fetched } from '../../per-server/commands/fetch.js'
 import type { OperationContext } from '../../per-server/operation-context.js'
 import { isStrictMajority } from '../../per-server/quorums.js'
-import { RedisLookup, type ReplicaResponse } from '../../per-server/redis-lookup.js'
-import type { Replica } from '../../per-server/replica.js'
+import { RedisLookup, type ServerResponse } from '../../per-server/redis-lookup.js'
+import type { Server } from '../../per-server/server.js'
 import { isFlagged } from '../originals/flags.js'
 import { repairReplicas } from './read-repair.js'
 import { hasValueOrDeletion, ReadTargets } from './read-targets.js'
@@ -58,12 +58,12 @@ const PATIENCE = 3 / 4
 type QuorumStep = { readonly kind: 'ask-all' | 'await-silent-replicas' }
 
 export class QuorumRead extends ReadAttempt {
-  private readonly targets: ReadTargets = new ReadTargets(this.replicas, this.request, this.call.quorums)
+  private readonly targets: ReadTargets = new ReadTargets(this.servers, this.request, this.call.quorums)
   #state: 'open' | 'completing' | 'over' = 'open'
   #hasAwaitedNotes = false
   #cancelWait: CancelTimer | undefined
 
-  get responses(): readonly ReplicaResponse<Replica>[] {
+  get responses(): readonly ServerResponse<Server>[] {
     return this.targets.responses
   }
 
@@ -81,11 +81,11 @@ export class QuorumRead extends ReadAttempt {
   // Collecting responses
 
   start(): void {
-    const { replicas, targets, deadline, progress } = this
-    replicas.notes.refresh()
+    const { servers, targets, deadline, progress } = this
+    servers.notes.refresh()
     targets.preferPendingBatches(this.key)
     if (this.request.mustConfirm && progress.confirmBy === undefined)
-      this.progress = { ...progress, confirmBy: deadline - (1 - PATIENCE) * (deadline - replicas.deps.clock.now()) }
+      this.progress = { ...progress, confirmBy: deadline - (1 - PATIENCE) * (deadline - servers.deps.clock.now()) }
     const count = targets.needsAll ? targets.owners.length : this.call.quorums.read
     for (let i = 0; i < count; i++) this.#askNext()
   }
@@ -94,7 +94,7 @@ export class QuorumRead extends ReadAttempt {
     this.targets.take()?.read(this)
   }
 
-  onFetched(server: Replica, fetched: Fetched): void {
+  onFetched(server: Server, fetched: Fetched): void {
     if (this.#state === 'over') return
     const { targets } = this
     targets.pending--
@@ -108,7 +108,7 @@ export class QuorumRead extends ReadAttempt {
     this.#waitRetryOrEnd()
   }
 
-  onReadError(server: Replica, error: CacheError): void {
+  onReadError(server: Server, error: CacheError): void {
     if (this.#state === 'over') return
     this.targets.pending--
     this.#passOver(server, error)
@@ -122,7 +122,7 @@ export class QuorumRead extends ReadAttempt {
   }
 
   /** Counts a server as failed, and asks the next one instead. */
-  #passOver(server: Replica, error: CacheError): void {
+  #passOver(server: Server, error: CacheError): void {
     this.targets.addError(server.id, error)
     this.#askNext()
   }
@@ -150,14 +150,14 @@ export class QuorumRead extends ReadAttempt {
     const answers = targets.responses.length
     const text = `${answers} of ${call.quorums.read} replicas answered a read`
     // If this read precedes a write, nothing has been written yet, so mark the operation as definitely not applied.
-    this.#fail(markRefused(quorumError(this.replicas, text, call.quorums.read, answers, errors)))
+    this.#fail(markRefused(quorumError(this.servers, text, call.quorums.read, answers, errors)))
   }
 
   /** Keeps a replica that hangs, but isn't marked as down yet, from using up all the time of a read with `mustConfirm`. */
   #limitWait(): void {
     const { confirmBy } = this.progress
     if (confirmBy === undefined) return
-    const { clock } = this.replicas.deps
+    const { clock } = this.servers.deps
     this.#cancelWait?.()
     this.#cancelWait = clock.setTimer(() => this.#evaluate(true), Math.max(0, confirmBy - clock.now()))
   }
@@ -194,7 +194,7 @@ export class QuorumRead extends ReadAttempt {
    * `false` if the responses can be evaluated now.
    */
   #postponeForNotes(isFinal: boolean): boolean {
-    const learning = this.#hasAwaitedNotes ? undefined : this.replicas.notes.whenKnown(this.deadline)
+    const learning = this.#hasAwaitedNotes ? undefined : this.servers.notes.whenKnown(this.deadline)
     this.#hasAwaitedNotes = true
     if (learning === undefined) return isStrictMajority(this.call.quorums) && this.#dropWithoutNotes()
     void this.#evaluateAfter(learning, isFinal)
@@ -214,7 +214,7 @@ export class QuorumRead extends ReadAttempt {
    */
   #dropWithoutNotes(): boolean {
     const { targets } = this
-    const unread = targets.responses.filter(({ server }) => !this.replicas.notes.hasRead(server))
+    const unread = targets.responses.filter(({ server }) => !this.servers.notes.hasRead(server))
     if (unread.length === 0) return false
     for (const response of unread) targets.discard(response)
     for (const { server } of unread)
@@ -227,13 +227,13 @@ export class QuorumRead extends ReadAttempt {
   /** Whether the notes leave it open that the servers which responded have missed other clients' writes. */
   get #mayHaveMissedWrites(): boolean {
     const { targets } = this
-    const { notes } = this.replicas
+    const { notes } = this.servers
     const { quorums } = this.call
     const isMajority = isStrictMajority(quorums)
     // A replica that hasn't been polled recently may know that the responding server missed writes. A strict majority
     // has read the notes of all its servers. A replica that has responded doesn't count, because its response already
     // includes the writes that it knows about, and its poll may only be stuck behind that response.
-    const mayKnowMore = (owner: Replica): boolean => !targets.hasResponded(owner) && notes.areMissingFrom(owner)
+    const mayKnowMore = (owner: Server): boolean => !targets.hasResponded(owner) && notes.areMissingFrom(owner)
     if (!isMajority && targets.owners.some(mayKnowMore)) return true
     if (notes.standing.length === 0) return false
     // Even a strict quorum needs a response from a server that hasn't missed writes, because an increment can succeed
@@ -249,7 +249,7 @@ export class QuorumRead extends ReadAttempt {
     const { responses, owners } = targets
     const needsWitness = this.request.mustConfirm === true && targets.silentOwners.length > 0
     const evidence = { key, record, markers, responses, owners, isOriginal: this.#isOriginal, needsWitness }
-    const verdict = judgeRecord(this.replicas, evidence, now)
+    const verdict = judgeRecord(this.servers, evidence, now)
     if (this.#needsOtherReplicas(record, verdict) && !isFinal && this.#canAskAll) return { kind: 'ask-all' }
     // A gap says that another replica has a newer record.
     const isDoubtful = verdict.state === 'unvouched' || isGap(record.bytes)
@@ -261,7 +261,7 @@ export class QuorumRead extends ReadAttempt {
     // The restart check works through stamps, which aren't compared for a tombstone or an invalidated record. If a
     // server has loaded one from its snapshot, another replica may have a newer value.
     if (!record.isTombstone && verdict.state !== 'invalidated') return false
-    return this.targets.responses.some(({ server }) => this.replicas.notes.mayAwaitResync(server))
+    return this.targets.responses.some(({ server }) => this.servers.notes.mayAwaitResync(server))
   }
 
   // Acting on the evaluation
@@ -291,7 +291,7 @@ export class QuorumRead extends ReadAttempt {
 
   /** Retries while a replica that hasn't responded is worth waiting for, and then rejects. */
   #awaitSilentReplicas(): void {
-    const errorOf = (server: Replica): CacheError =>
+    const errorOf = (server: Server): CacheError =>
       this.targets.errors?.get(server.id) ?? (server.isUp ? server.catchingUp('has not responded') : server.failure!)
     const errors = new Map(this.targets.silentOwners.map((server) => [server.id, errorOf(server)]))
     if (this.#endForRetry(errors, this.#confirming, false)) return
@@ -331,19 +331,19 @@ export class QuorumRead extends ReadAttempt {
   }
 
   #end(found: RedisLookup): void {
-    const { replicas, request, targets } = this
+    const { servers, request, targets } = this
     const { responses, owners } = targets
     // A miss would log the visitor out, although the session may come back.
-    if (request.mustConfirm && isUndecided(replicas.notes, found, owners)) return this.#fail(undecidedError())
+    if (request.mustConfirm && isUndecided(servers.notes, found, owners)) return this.#fail(undecidedError())
     this.#state = 'over'
     this.#cancelWait?.()
     if (this.#isOriginal) {
       const isDiscarded = found.state === 'unvouched' && targets.silentOwners.length === 0
-      if (isDiscarded) replicas.discards.onRejected(request.space, found, owners)
-      replicas.originalsFlags.afterRead(request.space, found)
+      if (isDiscarded) servers.discards.onRejected(request.space, found, owners)
+      servers.originalsFlags.afterRead(request.space, found)
     }
     const mayRepair = (responses.length > 1 || found.isPossiblyStale) && !request.skipsRepair
-    if (mayRepair) void repairReplicas(replicas, request, found, responses, owners)
+    if (mayRepair) void repairReplicas(servers, request, found, responses, owners)
     this.job.resolve(found)
   }
 }

@@ -6,11 +6,11 @@ import type { KeySpace } from '../../format/keys.js'
 import { findLostMarker, invalidationOf, lacksOnlyRenewal } from '../../format/record-status.js'
 import { Flag, Opcode } from '../../format/script-arguments.js'
 import { compareVersions, copyVersion, mayBeRenewedFrom, NO_VERSION, predecessorOf } from '../../format/version.js'
-import type { ReplicaSet } from '../../operations/replica-set.js'
+import type { ServerSet } from '../../operations/server-set.js'
 import { ServerSideFence } from '../../per-server/fence.js'
 import { buildGapWrite, buildHardDelete, buildTombstoneWrite, ttlOf } from '../../per-server/record-writes.js'
-import type { RedisLookup, ReplicaResponse } from '../../per-server/redis-lookup.js'
-import type { Replica } from '../../per-server/replica.js'
+import type { RedisLookup, ServerResponse } from '../../per-server/redis-lookup.js'
+import type { Server } from '../../per-server/server.js'
 import type { Write, WriteFence } from '../../per-server/write.js'
 import { isUndecided } from './undecided.js'
 
@@ -24,14 +24,14 @@ interface Entry {
 type SentCopy = Promise<CacheError | 'renewed' | undefined>
 
 export function repairReplicas(
-  replicas: ReplicaSet,
+  servers: ServerSet,
   entry: Entry,
   found: RedisLookup,
-  responses: readonly ReplicaResponse<Replica>[],
-  owners: readonly Replica[],
+  responses: readonly ServerResponse<Server>[],
+  owners: readonly Server[],
 ): SentCopy[] {
   const { record } = found
-  if (found.isPossiblyStale) removePossiblyStale(replicas, entry.key, found, owners)
+  if (found.isPossiblyStale) removePossiblyStale(servers, entry.key, found, owners)
   if (record === undefined || found.isPossiblyStale) return []
   const { key } = entry
   const sent: (SentCopy | undefined)[] = []
@@ -40,8 +40,8 @@ export function repairReplicas(
     const order = response.record === undefined ? -1 : compareVersions(response.record, record.version, VERSION_AT)
     if (order < 0 && !owners.includes(server)) {
       if (response.record !== undefined) void server.storeOrQueue(() => buildHardDelete(key, record.version))
-    } else if (order < 0) sent.push(replaceOlder(replicas, entry, found, response))
-    else if (!record.isTombstone) sent.push(repairSame(replicas, entry, found, response))
+    } else if (order < 0) sent.push(replaceOlder(servers, entry, found, response))
+    else if (!record.isTombstone) sent.push(repairSame(servers, entry, found, response))
   }
   return sent.filter((each) => each !== undefined)
 }
@@ -50,34 +50,34 @@ export function repairReplicas(
  * Removes a possibly stale record from the replicas that missed changes, so that it can't shadow a newly loaded value.
  * Does nothing unless all replicas responded, because a missing one could still confirm the record.
  */
-function removePossiblyStale(replicas: ReplicaSet, key: string, found: RedisLookup, owners: readonly Replica[]): void {
+function removePossiblyStale(servers: ServerSet, key: string, found: RedisLookup, owners: readonly Server[]): void {
   if (owners.some((owner) => found.responseFrom(owner) === undefined)) return
-  if (isUndecided(replicas.notes, found, owners)) return
+  if (isUndecided(servers.notes, found, owners)) return
   for (const owner of owners) {
     const { record } = found.responseFrom(owner)!
-    if (record === undefined || isTombstone(record) || !replicas.notes.names(owner)) continue
+    if (record === undefined || isTombstone(record) || !servers.notes.names(owner)) continue
     void owner.store(() => buildHardDelete(key, found.version))
   }
 }
 
 function replaceOlder(
-  replicas: ReplicaSet,
+  servers: ServerSet,
   entry: Entry,
   found: RedisLookup,
-  response: ReplicaResponse<Replica>,
+  response: ServerResponse<Server>,
 ): SentCopy | undefined {
   const { key } = entry
   const { server, record: old } = response
   const record = found.record!
   if (record.isTombstone && !isGap(record.bytes)) {
-    replicas.repairs++
+    servers.repairs++
     void server.storeOrQueue(() => buildTombstoneWrite(key, record.version))
   } else if (canCopy(found)) {
     // If the replica had no value, only write if it's unchanged since the read. The value being copied may have been
     // rolled back there in the meantime, and must not be restored.
     const isEmpty = old === undefined || isTombstone(old)
     return sendCopy(
-      replicas,
+      servers,
       entry,
       found,
       server,
@@ -93,7 +93,7 @@ function replaceOlder(
 }
 
 /** Whether a server's older copy must stay until it's replaced, because the newest record's validity may rest on it. */
-export function supportsRecord(response: ReplicaResponse, found: RedisLookup, key: string): boolean {
+export function supportsRecord(response: ServerResponse, found: RedisLookup, key: string): boolean {
   return found.needsAllCopies || (found.isLive && lacksOnlyRenewal(response, found.record!, key))
 }
 
@@ -102,19 +102,19 @@ export function supportsRecord(response: ReplicaResponse, found: RedisLookup, ke
  * record.
  */
 function repairSame(
-  replicas: ReplicaSet,
+  servers: ServerSet,
   entry: Entry,
   found: RedisLookup,
-  response: ReplicaResponse<Replica>,
+  response: ServerResponse<Server>,
 ): SentCopy | undefined {
   const { space, key } = entry
   const record = found.record!
   if (found.by !== undefined && found.state !== 'unvouched') {
-    const own = invalidationOf(record.version, replicas.stampingKeys(space, key, record), [response])
+    const own = invalidationOf(record.version, servers.stampingKeys(space, key, record), [response])
     const isBehind = own === undefined || (found.state === 'invalidated' && own.staleSince !== undefined)
     if (isBehind) void response.server.storeOrQueue(() => buildHardDelete(key, record.version))
-  } else if (canCopy(found) && findLostMarker(response.record!, replicas.stampingKeys(space, key, record), response)) {
-    return sendCopy(replicas, entry, found, response.server, undefined)
+  } else if (canCopy(found) && findLostMarker(response.record!, servers.stampingKeys(space, key, record), response)) {
+    return sendCopy(servers, entry, found, response.server, undefined)
   }
   return undefined
 }
@@ -128,16 +128,16 @@ function canCopy({ entry, by }: RedisLookup): boolean {
 }
 
 async function sendCopy(
-  replicas: ReplicaSet,
+  servers: ServerSet,
   entry: Entry,
   found: RedisLookup,
-  to: Replica,
+  to: Server,
   expected: Write['expected'],
 ): SentCopy {
-  replicas.repairs++
-  const fence = new ServerSideFence(found, entry.space, entry.name, replicas.known, to.probeDeadline)
+  servers.repairs++
+  const fence = new ServerSideFence(found, entry.space, entry.name, servers.known, to.probeDeadline)
   const record = found.record!
-  const write = buildCopyWrite(replicas, entry, record, fence, expected)
+  const write = buildCopyWrite(servers, entry, record, fence, expected)
   const outcome = await to.apply(write)
   if ('error' in outcome) return outcome.error
   return outcome.kind === 'newer' && mayBeRenewedFrom(outcome.version, record.version) ? 'renewed' : undefined
@@ -148,13 +148,13 @@ async function sendCopy(
  * tag stamps.
  */
 export function buildCopyWrite(
-  replicas: ReplicaSet,
+  servers: ServerSet,
   { space, key }: Entry,
   record: StoredRecord,
   fence?: WriteFence,
   expected?: Write['expected'],
 ): Write {
-  const markers = replicas.slotStrategy.markersOf(space, key, record.tags)
+  const markers = servers.slotStrategy.markersOf(space, key, record.tags)
   const envelope = record.bytes.slice()
   // A server without the record has no stamps to refresh.
   const flags = expected === NO_VERSION ? 0 : Flag.RESTAMPS
@@ -163,7 +163,7 @@ export function buildCopyWrite(
     flags,
     key,
     envelope,
-    ttl: ttlOf(record, replicas.time.now()),
+    ttl: ttlOf(record, servers.time.now()),
     markers,
     fence,
     expected,

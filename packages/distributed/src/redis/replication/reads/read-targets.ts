@@ -2,16 +2,16 @@
 import type { CacheError } from '@mtaio/exceptions'
 import { isGap, isTombstone } from '../../format/envelope.js'
 import type { ReadRequest } from '../../operations/reads/read-request.js'
-import type { ReplicaSet } from '../../operations/replica-set.js'
 import type { Route } from '../../operations/routing.js'
+import type { ServerSet } from '../../operations/server-set.js'
 import { isStrictMajority, type Quorums } from '../../per-server/quorums.js'
-import type { ReplicaResponse } from '../../per-server/redis-lookup.js'
-import type { Replica } from '../../per-server/replica.js'
+import type { ServerResponse } from '../../per-server/redis-lookup.js'
+import type { Server } from '../../per-server/server.js'
 
 export class ReadTargets {
   /** The key's current replicas, excluding fallback servers. */
-  readonly owners: readonly Replica[]
-  responses: ReplicaResponse<Replica>[] = []
+  readonly owners: readonly Server[]
+  responses: ServerResponse<Server>[] = []
   /** The errors so far, by server ID. */
   errors: ReadonlyMap<string, CacheError> | undefined
   /** How many servers have been asked, and have neither responded nor failed. */
@@ -19,19 +19,19 @@ export class ReadTargets {
   /** Whether every replica must be asked, for example because one has lost a marker or may have missed writes. */
   needsAll: boolean
   /** The servers to ask, in order. */
-  #candidates: readonly Replica[]
+  #candidates: readonly Server[]
   #next = 0
   /** The key's route, set only while fallback servers can still be added to `#candidates`. */
   #route: Route | undefined
 
   constructor(
-    private readonly replicas: ReplicaSet,
+    private readonly servers: ServerSet,
     { name, key, mustConfirm }: ReadRequest,
     private readonly quorums: Quorums,
   ) {
-    const route = replicas.routing.routeOf(name)
+    const route = servers.routing.routeOf(name)
     this.owners = route.owners
-    this.#candidates = replicas.routing.readersOf(route, key, quorums)
+    this.#candidates = servers.routing.readersOf(route, key, quorums)
     this.#route = route.all.length > route.owners.length ? route : undefined
     this.needsAll = mustConfirm === true && !isStrictMajority(quorums)
   }
@@ -47,14 +47,14 @@ export class ReadTargets {
     let first = 0
     while (candidates[first]?.isGathering) first++
     if (first >= quorums.read) return
-    const { routing } = this.replicas
+    const { routing } = this.servers
     const gathering = owners.filter((each) => each.isGathering && routing.isPreferred(each, owners, key, quorums))
     if (gathering.length > 0)
       this.#candidates = [...gathering, ...candidates.filter((each) => !gathering.includes(each))]
   }
 
   /** Returns the server whose turn is next, and counts it as pending. */
-  take(): Replica | undefined {
+  take(): Server | undefined {
     if (this.#route !== undefined) this.#addFallbackServers(this.#route)
     const replica = this.#candidates[this.#next]
     if (replica === undefined) return undefined
@@ -65,7 +65,7 @@ export class ReadTargets {
 
   /** If the key's only replica is down, makes the fallback servers the next candidates. */
   #addFallbackServers(route: Route): void {
-    const fallbackServers = this.replicas.routing.fallbacksOf(route, this.quorums)
+    const fallbackServers = this.servers.routing.fallbacksOf(route, this.quorums)
     if (fallbackServers.length === 0) return
     const candidates = this.#candidates
     this.#candidates = [...new Set([...candidates.slice(0, this.#next), ...fallbackServers, ...candidates])]
@@ -76,15 +76,15 @@ export class ReadTargets {
     this.errors = new Map(this.errors).set(serverId, error)
   }
 
-  discard(response: ReplicaResponse<Replica>): void {
+  discard(response: ServerResponse<Server>): void {
     this.responses = this.responses.filter((each) => each !== response)
   }
 
-  hasResponded(replica: Replica): boolean {
+  hasResponded(replica: Server): boolean {
     return this.responses.some(({ server }) => server === replica)
   }
 
-  get silentOwners(): Replica[] {
+  get silentOwners(): Server[] {
     return this.owners.filter((owner) => !this.hasResponded(owner))
   }
 
@@ -125,7 +125,7 @@ export class ReadTargets {
    * Whether to stop waiting for a replica because it failed. A temporary `CATCHING_UP` error doesn't count if another
    * replica reported that it missed a write to this key, because this replica may have the value.
    */
-  #isGivenUp(replica: Replica): boolean {
+  #isGivenUp(replica: Server): boolean {
     const error = this.errors?.get(replica.id)
     if (error?.code !== 'CATCHING_UP') return error !== undefined
     return !this.responses.some((response) => response.record !== undefined && !hasValueOrDeletion(response))
@@ -147,6 +147,6 @@ export class ReadTargets {
  * Whether the server returned a value or a deletion. A tombstone that only says that the server missed a write (a gap)
  * doesn't count.
  */
-export function hasValueOrDeletion({ record }: ReplicaResponse): boolean {
+export function hasValueOrDeletion({ record }: ServerResponse): boolean {
   return record !== undefined && !(isTombstone(record) && isGap(record))
 }

@@ -34,11 +34,11 @@ function valueAt(version: Version): Uint8Array {
 
 async function stateOf(records: Record<'a' | 'b', Uint8Array | undefined>, cleared = NO_VERSION): Promise<string> {
   const nodes = new ScriptedNodes(['a', 'b'])
-  const { replicas } = nodes
+  const { servers } = nodes
   const marker = encodeMarker(markerWith({ invalidated: instantOf(cleared), deleted: instantOf(cleared) }))
-  const found = readAllReplicas(replicas, space, 'k', replicas.call())
+  const found = readAllReplicas(servers, space, 'k', servers.call())
   const reads = await nodes.take('MGET')
-  replicas.notes.standing = [{ writer: 2, at: NOW, servers: ['a'], since: NOW - HOUR, until: NOW + 2000 }, ABANDONED]
+  servers.notes.standing = [{ writer: 2, at: NOW, servers: ['a'], since: NOW - HOUR, until: NOW + 2000 }, ABANDONED]
   for (const { node, command, onReply } of reads) {
     const keys = { [ROOT]: marker, [KEY]: records[node as 'a' | 'b'] }
     onReply(command.slice(1).map((key) => keys[key as string] ?? null))

@@ -10,11 +10,11 @@ import { isTombstone, type StoredRecord, VERSION_AT } from '../../format/envelop
 import { type MissedWriteNote, mayBeStaleGivenNote } from '../../format/note.js'
 import { findLostMarker, hasSameVersion } from '../../format/record-status.js'
 import { instantOf, makeVersion, newest, timeOf, type Version } from '../../format/version.js'
-import type { ReplicaSet } from '../../operations/replica-set.js'
+import type { ServerSet } from '../../operations/server-set.js'
 import { UNCERTAINTY } from '../../per-server/fence.js'
 import { isStrictMajority } from '../../per-server/quorums.js'
-import type { RedisLookup, ReplicaResponse } from '../../per-server/redis-lookup.js'
-import type { Replica } from '../../per-server/replica.js'
+import type { RedisLookup, ServerResponse } from '../../per-server/redis-lookup.js'
+import type { Server } from '../../per-server/server.js'
 
 /**
  * Whether the record may be stale because every server that holds it may have missed a change to it.
@@ -23,11 +23,11 @@ import type { Replica } from '../../per-server/replica.js'
  * @see `ReadSummary` for the last argument.
  */
 export function mayBeOutdated(
-  { notes, time, deps }: ReplicaSet,
+  { notes, time, deps }: ServerSet,
   record: StoredRecord,
   stamping: readonly string[],
-  responses: readonly ReplicaResponse<Replica>[],
-  owners: readonly Replica[],
+  responses: readonly ServerResponse<Server>[],
+  owners: readonly Server[],
   { isOnAll = false, needsWitness = false } = {},
 ): boolean {
   const holders = responses.filter(
@@ -50,7 +50,7 @@ export function mayBeOutdated(
   const lacking = answered.filter((response) => response.record === undefined && !notes.names(response.server))
   // If an up-to-date replica lacks the key, the key may have been deleted. The exception is a replica that restarted
   // before the writes were missed and hasn't been resynced: it may simply have lost the key in the restart.
-  const denies = ({ id }: Replica, { since }: MissedWriteNote): boolean =>
+  const denies = ({ id }: Server, { since }: MissedWriteNote): boolean =>
     !notes.restarts.some(({ servers, at }) => at <= since && servers.includes(id))
   return notes.standing.some((note) => {
     const isDenied = lacking.some(({ server }) => denies(server, note))
@@ -64,7 +64,7 @@ export function mayBeOutdated(
  * otherwise look like an old value that the others don't confirm.
  */
 function hasPredecessor(
-  response: ReplicaResponse,
+  response: ServerResponse,
   { version }: StoredRecord,
   stamping: readonly string[],
   notes: readonly MissedWriteNote[],
@@ -83,7 +83,7 @@ function hasPredecessor(
  * without this bound, that server couldn't cache anything. It stays below the time of the read, so later writes still
  * take precedence.
  */
-export function versionToExceed({ notes }: ReplicaSet, found: RedisLookup, seen: Version): Version {
+export function versionToExceed({ notes }: ServerSet, found: RedisLookup, seen: Version): Version {
   if (found.isLive || notes.standing.length === 0) return seen
   const time = Math.max(0, ...loadStartTimes(notes.standing).filter((each) => each < found.at - 2 * UNCERTAINTY))
   return time === 0 ? seen : newest(seen, makeVersion(time, 0, 0))!

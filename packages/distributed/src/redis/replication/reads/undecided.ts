@@ -2,7 +2,7 @@ import type { CacheError } from '@mtaio/exceptions'
 import { isGap, isTombstone } from '../../format/envelope.js'
 import { unconfirmedError } from '../../operations/failures.js'
 import type { RedisLookup } from '../../per-server/redis-lookup.js'
-import type { Replica } from '../../per-server/replica.js'
+import type { Server } from '../../per-server/server.js'
 import type { NotePoller } from '../missed-write-notes/note-poller.js'
 
 /**
@@ -10,7 +10,7 @@ import type { NotePoller } from '../missed-write-notes/note-poller.js'
  * restarted, or just after a partition in which each side missed writes. The replicas that lack it are behind
  * themselves, so that doesn't prove a deletion. If there was one, its client may still deliver it.
  */
-export function isUndecided(notes: NotePoller, found: RedisLookup, owners: readonly Replica[]): boolean {
+export function isUndecided(notes: NotePoller, found: RedisLookup, owners: readonly Server[]): boolean {
   if (!found.isPossiblyStale) return false
   return owners.every((owner) => {
     const record = found.responseFrom(owner)?.record

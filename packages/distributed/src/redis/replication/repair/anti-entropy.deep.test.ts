@@ -1,7 +1,7 @@
 import { describe, expect, it, vi } from 'vitest'
 import { logCommands } from '#kit/clients/command-log.js'
 import { asVisitor, openCacheWithFixedIds } from '#kit/clients/open-cache.js'
-import { replicasOf } from '#kit/clients/replicas.js'
+import { serverSetOf } from '#kit/clients/server-set.js'
 import { FaultProxy, type LinkFault } from '#kit/faults/fault-proxy.js'
 import { requireRedis, startRedisServer } from '#kit/servers/redis-server.js'
 import { command } from '#kit/servers/redis-topologies.js'
@@ -29,7 +29,7 @@ function open(servers: readonly Server[]): Cache {
 
 async function fill(cache: Cache, names: readonly string[]): Promise<Cache> {
   // If the first write overtook a restart check, the server that's still empty would get a resync of its own.
-  await Promise.all(replicasOf(cache).all.map((server) => server.restartCheck.run()))
+  await Promise.all(serverSetOf(cache).all.map((server) => server.restartCheck.run()))
   await cache.setMany(names.map((name) => [name, VALUE] as const))
   return cache
 }
@@ -39,20 +39,20 @@ async function openFilled(servers: readonly Server[], count: number): Promise<Ca
   const writer = await fill(open(servers), namesOf(count))
   await writer.close()
   const cache = open(servers)
-  await Promise.all(replicasOf(cache).all.map((server) => server.restartCheck.run()))
+  await Promise.all(serverSetOf(cache).all.map((server) => server.restartCheck.run()))
   await cache.get('absent')
   return cache
 }
 
 /** Resyncs the last server, as after a restart. */
 async function resync(cache: Cache): Promise<void> {
-  const replicas = replicasOf(cache)
-  const { settledAt } = replicas.notes
-  expect(await requestResync(replicas, replicas.all.at(-1)!)).toBeUndefined()
+  const servers = serverSetOf(cache)
+  const { settledAt } = servers.notes
+  expect(await requestResync(servers, servers.all.at(-1)!)).toBeUndefined()
   await vi.waitFor(async () => {
-    await replicas.notes.pollNow()
-    expect(replicas.notes.settledAt).toBeGreaterThan(settledAt)
-    expect(replicas.notes.restarts).toEqual([])
+    await servers.notes.pollNow()
+    expect(servers.notes.settledAt).toBeGreaterThan(settledAt)
+    expect(servers.notes.restarts).toEqual([])
   }, SOON)
 }
 
@@ -68,7 +68,7 @@ async function entriesOn(server: Server): Promise<string[]> {
  */
 function recordReads(cache: Cache): { readonly headers: string[]; readonly values: string[] } {
   const reads = { headers: [] as string[], values: [] as string[] }
-  for (const server of replicasOf(cache).all.slice(0, -1)) {
+  for (const server of serverSetOf(cache).all.slice(0, -1)) {
     const read = server.read.bind(server)
     server.read = (fetch) => {
       if (fetch.key !== undefined) reads[fetch.headerBytes > 0 ? 'headers' : 'values'].push(fetch.key)

@@ -34,16 +34,16 @@ import { findLostMarker, hasSameVersion, invalidationOf } from '../../format/rec
 import { compareVersions, copyVersion } from '../../format/version.js'
 import { askingAll } from '../../operations/reads/all-replicas.js'
 import { readRecord } from '../../operations/reads/read-record.js'
-import type { ReplicaSet } from '../../operations/replica-set.js'
 import { pauseAfter, scanPage, scanServer } from '../../operations/scans/scan.js'
 import { splitForCopying } from '../../operations/scans/slices.js'
 import { mayStopLoad } from '../../operations/scans/sweep.js'
+import type { ServerSet } from '../../operations/server-set.js'
 import { changeDocument } from '../../per-server/documents/documents.js'
 import { storeNote } from '../../per-server/documents/store-note.js'
 import type { OperationContext } from '../../per-server/operation-context.js'
 import { buildHardDelete } from '../../per-server/record-writes.js'
-import type { RedisLookup, ReplicaResponse } from '../../per-server/redis-lookup.js'
-import { BACKGROUND_TIMEOUT, type Replica } from '../../per-server/replica.js'
+import type { RedisLookup, ServerResponse } from '../../per-server/redis-lookup.js'
+import { BACKGROUND_TIMEOUT, type Server } from '../../per-server/server.js'
 import { isTransient } from '../../transport/errors.js'
 import { MAX_AGE } from '../missed-write-notes/note-poller.js'
 import { beforeRestarts, isOnAllReplicas, isRestored } from '../originals/confirmation.js'
@@ -123,14 +123,14 @@ export class AntiEntropyRepair {
   /** How many attempts in a row have failed without finishing a page of keys. */
   #failures = 0
 
-  constructor(private readonly replicas: ReplicaSet) {}
+  constructor(private readonly servers: ServerSet) {}
 
   /**
    * Starts a background repair scan if a server has restarted, or has missed writes from a client that has since
    * exited.
    */
   runIfNeeded(): void {
-    const { notes, deps, all, lists } = this.replicas
+    const { notes, deps, all, lists } = this.servers
     const abandoned = [...notes.standing, ...notes.restarts].filter(({ isAbandoned }) => isAbandoned)
     // Another client may have finished the scan that kept failing here.
     if (abandoned.length === 0) this.#failures = 0
@@ -156,7 +156,7 @@ export class AntiEntropyRepair {
    * keys.
    */
   close(): Promise<void> | undefined {
-    const { timers, deps } = this.replicas
+    const { timers, deps } = this.servers
     this.#isClosing = true
     return this.#running && timers.until(deps.clock.now() + CLOSING_TIME, this.#running, undefined)
   }
@@ -168,9 +168,9 @@ export class AntiEntropyRepair {
     await this.#storeEverywhere(abandoned)
     // A server that was removed from the list may never come back, so don't let it hold up unrelated repairs.
     const ready = abandoned.filter((note) => this.#namedBy([note]).every(({ isUp }) => isUp))
-    if (ready.length === 0 || !this.replicas.all.every(({ isUp }) => isUp)) return
+    if (ready.length === 0 || !this.servers.all.every(({ isUp }) => isUp)) return
     // The checks tell which servers have an append-only file.
-    const checks = await Promise.all(this.replicas.all.map(({ restartCheck }) => restartCheck.run()))
+    const checks = await Promise.all(this.servers.all.map(({ restartCheck }) => restartCheck.run()))
     for (const error of checks) if (error !== undefined) throw error
     const repaired = await this.#scan(ready, mayLackMost)
     if (repaired !== undefined) await this.#finish(repaired)
@@ -181,7 +181,7 @@ export class AntiEntropyRepair {
    * left to another client.
    */
   async #scan(notes: readonly MissedWriteNote[], mayLackMost: boolean): Promise<Progress['notes'] | undefined> {
-    const { replicas } = this
+    const { servers } = this
     let isResumed = false
     let progress = await this.#claim((stored) => {
       isResumed = stored !== undefined
@@ -191,38 +191,38 @@ export class AntiEntropyRepair {
     // rereading the values that were already copied could use up its timeout every time.
     let isMostlyCopying = mayLackMost && !isResumed
     while (progress !== undefined && progress.servers.length > 0) {
-      const began = replicas.deps.clock.now()
+      const began = servers.deps.clock.now()
       const { next, count, wasMostlyCopied } = await this.#repairPage(progress, isMostlyCopying)
       isMostlyCopying = wasMostlyCopied ?? isMostlyCopying
       this.#failures = 0
       const isLeaving = this.#isClosing && next.servers.length > 0
       progress = await this.#claim(() => this.#beginAgainIfRevised(next), isLeaving)
       if (isLeaving) return undefined
-      const maxPause = next.notes.some(isRestartNote) ? RESYNC_PAUSE * (replicas.deps.clock.now() - began) : undefined
-      if (next.cursor !== '0') await pauseAfter(replicas, count, maxPause)
+      const maxPause = next.notes.some(isRestartNote) ? RESYNC_PAUSE * (servers.deps.clock.now() - began) : undefined
+      if (next.cursor !== '0') await pauseAfter(servers, count, maxPause)
     }
     return progress?.notes
   }
 
   /** Resolves the notes of a completed scan, and then resyncs the servers that had missed writes. */
   async #finish(notes: readonly MissedWriteNote[]): Promise<void> {
-    const { replicas } = this
+    const { servers } = this
     const named = this.#namedBy(notes.filter((note) => !isRestartNote(note)))
     const restarted = this.#namedBy(notes.filter(isRestartNote))
     // The scan has copied entries only to the restarted servers. The others get restart notes before their old notes
     // are resolved, so that `doctor` keeps waiting, and another client finishes the copying if this one can't.
-    const unfilled = replicas.all.filter(
+    const unfilled = servers.all.filter(
       (each) => each.isReplicated && named.includes(each) && !restarted.includes(each),
     )
-    const resyncs = unfilled.map(({ id }) => restartNoteFor(id, replicas.time.now()))
+    const resyncs = unfilled.map(({ id }) => restartNoteFor(id, servers.time.now()))
     await this.#storeEverywhere(resyncs)
-    await this.#storeEverywhere(notes.map((note) => createResolvedNote(note, replicas.time.now())))
-    for (const server of named) replicas.deps.events.onError(missedChangesError(server))
-    const fallbacks = replicas.all.filter((each) => !named.includes(each) && replicas.notes.wasFallback(each))
+    await this.#storeEverywhere(notes.map((note) => createResolvedNote(note, servers.time.now())))
+    for (const server of named) servers.deps.events.onError(missedChangesError(server))
+    const fallbacks = servers.all.filter((each) => !named.includes(each) && servers.notes.wasFallback(each))
     if (named.length > 0 && fallbacks.length > 0) {
       // Give other clients time to learn that the replicas are repaired. Until then, they would distrust and remove any
       // entries moved there.
-      await new Promise<void>((resolve) => void replicas.deps.clock.setTimer(resolve, MAX_AGE))
+      await new Promise<void>((resolve) => void servers.deps.clock.setTimer(resolve, MAX_AGE))
       // The resync hands off its own servers' entries, and unlike this scan, it shows `repair()` its progress.
       const others = named.filter((each) => !unfilled.includes(each))
       if (others.length > 0) for (const server of fallbacks) await this.#handOffFrom(server, others)
@@ -233,7 +233,7 @@ export class AntiEntropyRepair {
   #initialProgress(notes: readonly MissedWriteNote[]): Omit<Progress, 'walker' | 'at'> {
     const behind = this.#namedBy(notes.filter((note) => !isRestartNote(note)))
     const restarted = this.#namedBy(notes.filter(isRestartNote))
-    const sources = this.replicas.all.filter((server) => restarted.some((each) => each !== server))
+    const sources = this.servers.all.filter((server) => restarted.some((each) => each !== server))
     const restored = restarted.filter(({ restartCheck }) => restartCheck.hasAppendOnlyFile)
     return { notes, servers: [...new Set([...behind, ...sources, ...restored])].map(({ id }) => id), cursor: '0' }
   }
@@ -244,7 +244,7 @@ export class AntiEntropyRepair {
    */
   #beginAgainIfRevised(progress: Progress): Omit<Progress, 'walker' | 'at'> {
     const revisionOf = (note: MissedWriteNote): MissedWriteNote | undefined =>
-      this.replicas.notes.restarts.find(
+      this.servers.notes.restarts.find(
         ({ writer, at }) => writer === note.writer && at > note.at && at < note.at + SAME_RESTART,
       )
     // Don't start over if the scan also repairs missed writes. Reads distrust the affected server until the scan ends,
@@ -253,8 +253,8 @@ export class AntiEntropyRepair {
     return this.#initialProgress(progress.notes.map((note) => revisionOf(note) ?? note))
   }
 
-  #namedBy(notes: readonly MissedWriteNote[]): Replica[] {
-    return this.replicas.all.filter(({ id }) => notes.some(({ servers }) => servers.includes(id)))
+  #namedBy(notes: readonly MissedWriteNote[]): Server[] {
+    return this.servers.all.filter(({ id }) => notes.some(({ servers }) => servers.includes(id)))
   }
 
   /**
@@ -268,7 +268,7 @@ export class AntiEntropyRepair {
     next: (stored: Progress | undefined) => Omit<Progress, 'walker' | 'at'>,
     isLeaving = false,
   ): Promise<Progress | undefined> {
-    const { all, time, deps } = this.replicas
+    const { all, time, deps } = this.servers
     let claimed: Progress | undefined
     const error = await changeDocument(all[0]!, repairProgressKey(deps.root), (content) => {
       const stored = progressIn(content)
@@ -295,7 +295,7 @@ export class AntiEntropyRepair {
    * expire.
    */
   #isOver({ servers, notes }: Progress): boolean {
-    const { unsettled } = this.replicas.notes
+    const { unsettled } = this.servers.notes
     const stands = ({ writer, at }: MissedWriteNote): boolean =>
       unsettled.some((each) => each.writer === writer && each.at === at)
     return servers.length === 0 && !notes.some(stands)
@@ -306,18 +306,18 @@ export class AntiEntropyRepair {
    * when it has too many, so if every client copied all of them, each copy would cause further merges and copies.
    */
   async #storeEverywhere(notes: readonly MissedWriteNote[]): Promise<void> {
-    const { replicas } = this
+    const { servers } = this
     const newestFirst = [...notes].sort((a, b) => b.until - a.until)
-    const storeOn = async (server: Replica): Promise<void> => {
-      const stored = notes.filter((note) => replicas.notes.isOn(server, note))
+    const storeOn = async (server: Server): Promise<void> => {
+      const stored = notes.filter((note) => servers.notes.isOn(server, note))
       for (const note of newestFirst.filter((each) => !stored.includes(each))) {
         if (stored.filter((other) => covers(other, note)).length >= ENOUGH_COVERING_NOTES) continue
-        const error = replicas.notes.isOn(server, note) ? undefined : await storeNote(server, note)
+        const error = servers.notes.isOn(server, note) ? undefined : await storeNote(server, note)
         if (error !== undefined) throw error
         stored.push(note)
       }
     }
-    await Promise.all(replicas.all.filter(({ isUp }) => isUp).map(storeOn))
+    await Promise.all(servers.all.filter(({ isUp }) => isUp).map(storeOn))
   }
 
   /**
@@ -326,24 +326,24 @@ export class AntiEntropyRepair {
    * @param isMostlyCopying - Whether most of its entries will probably have to be copied.
    */
   async #repairPage(progress: Progress, isMostlyCopying: boolean): Promise<RepairedPage> {
-    const { replicas } = this
+    const { servers } = this
     // With an outdated server list, the scan would remove entries from their new replicas.
-    if (!replicas.lists.isUsable) await replicas.lists.whenUsable(this.#call().deadline)
+    if (!servers.lists.isUsable) await servers.lists.whenUsable(this.#call().deadline)
     const [id, ...others] = progress.servers
-    const server = replicas.all.find((each) => each.id === id)
+    const server = servers.all.find((each) => each.id === id)
     if (server === undefined) return { next: { ...progress, servers: others, cursor: '0' }, count: 0 }
     const run = progress.cursor === '0' ? server.run : progress.run
     const page = { cursor: progress.cursor, pattern: this.#pattern, count: PAGE }
-    const { next: cursor, keys } = await scanPage(replicas, server, page, this.#call())
+    const { next: cursor, keys } = await scanPage(servers, server, page, this.#call())
     const unchecked = await server.restartCheck.run()
     if (unchecked !== undefined) throw unchecked
     if (server.run !== run) return { next: { ...progress, cursor: '0' }, count: 0 }
     const named = this.#namedBy(progress.notes)
-    const among = named.includes(server) ? replicas.all : named
+    const among = named.includes(server) ? servers.all : named
     // Comparing headers takes a command per key, which is wasted if the value must be copied anyway. But with three
     // replicas, each entry is scanned twice, and after a retry queue overflow, the server may lack only a few entries.
     const readsValues =
-      isMostlyCopying && replicas.deps.quorums.replicationFactor === 2 && progress.notes.every(isRestartNote)
+      isMostlyCopying && servers.deps.quorums.replicationFactor === 2 && progress.notes.every(isRestartNote)
     const entries = this.#entriesOwnedBy(among, keys)
     const copied = await this.#examineAll(server, entries, readsValues, this.#renewalOf(progress))
     return {
@@ -359,7 +359,7 @@ export class AntiEntropyRepair {
    * page.
    */
   #renewalOf(progress: Progress): () => Promise<void> {
-    const { time, all } = this.replicas
+    const { time, all } = this.servers
     let { at } = progress
     let renewals = 0
     return async () => {
@@ -375,17 +375,17 @@ export class AntiEntropyRepair {
    * Scans a fallback server, and hands its entries back to the `named` servers, now that they're marked as repaired.
    * This is best effort, like the writes that it accepted.
    */
-  async #handOffFrom(server: Replica, named: readonly Replica[]): Promise<void> {
-    const { replicas } = this
-    for await (const keys of scanServer(replicas, server, this.#pattern, this.#call)) {
+  async #handOffFrom(server: Server, named: readonly Server[]): Promise<void> {
+    const { servers } = this
+    for await (const keys of scanServer(servers, server, this.#pattern, this.#call)) {
       await this.#examineAll(server, this.#entriesOwnedBy(named, keys))
-      await pauseAfter(replicas, keys.length)
+      await pauseAfter(servers, keys.length)
     }
   }
 
   /** Returns the entries among `keys` that have one of `servers` as a replica. */
-  #entriesOwnedBy(servers: readonly Replica[], keys: readonly string[]): ScannedEntry[] {
-    const { deps, routing } = this.replicas
+  #entriesOwnedBy(servers: readonly Server[], keys: readonly string[]): ScannedEntry[] {
+    const { deps, routing } = this.servers
     // Reads and writes are cheaper to batch if the entries of a namespace share one `KeySpace`.
     const spaces = new Map<string, KeySpace>()
     const entries: ScannedEntry[] = []
@@ -409,14 +409,14 @@ export class AntiEntropyRepair {
    *   read if it must be copied or moved.
    */
   async #examineAll(
-    server: Replica,
+    server: Server,
     entries: readonly ScannedEntry[],
     readsValues = false,
     beforeSlice?: () => Promise<void>,
   ): Promise<number> {
-    const { replicas } = this
+    const { servers } = this
     const isHeaderOnly = !readsValues
-    const batches = isHeaderOnly ? [entries] : await splitForCopying(replicas, entries, server)
+    const batches = isHeaderOnly ? [entries] : await splitForCopying(servers, entries, server)
     let copied = 0
     for (const batch of batches) {
       await beforeSlice?.()
@@ -424,7 +424,7 @@ export class AntiEntropyRepair {
       const examined = await Promise.all(batch.map((entry) => this.#examine(server, entry, isHeaderOnly, call)))
       const repairs = examined.filter((each) => each !== undefined)
       const transfers = repairs.filter((each) => each !== 'copied')
-      for (const slice of await splitForCopying(replicas, transfers, server)) {
+      for (const slice of await splitForCopying(servers, transfers, server)) {
         await beforeSlice?.()
         await Promise.all(slice.map((transfer) => transfer.run()))
       }
@@ -441,20 +441,20 @@ export class AntiEntropyRepair {
    *   throws if the entry can't be judged until a running client has delivered its writes.
    */
   async #examine(
-    server: Replica,
+    server: Server,
     { space, name, key }: ScannedEntry,
     isHeaderOnly: boolean,
     call: OperationContext,
   ): Promise<Transfer | 'copied' | undefined> {
-    const { replicas } = this
-    const { owners } = replicas.routing.routeOf(name)
+    const { servers } = this
+    const { owners } = servers.routing.routeOf(name)
     if (!owners.includes(server)) {
-      if (replicas.notes.wasFallback(server))
-        return { key, run: () => handOffFromFallback(replicas, server, space, name) }
-      return { key, run: () => handOffFromFormerOwner(replicas, server, space, name) }
+      if (servers.notes.wasFallback(server))
+        return { key, run: () => handOffFromFallback(servers, server, space, name) }
+      return { key, run: () => handOffFromFormerOwner(servers, server, space, name) }
     }
     const request = { space, name, key, isHeaderOnly, mustKnow: true, skipsRepair: true }
-    const found = await readRecord(replicas, request, call)
+    const found = await readRecord(servers, request, call)
     const silent = owners.find((owner) => found.responseFrom(owner) === undefined)
     if (silent !== undefined) throw silent.catchingUp('did not respond while replicas were being compared')
     if (this.#mustAwaitDelivery(found, owners))
@@ -464,14 +464,14 @@ export class AntiEntropyRepair {
     const outdated = found.responses.filter((each) => this.#isOutdated(each, found, space, key))
     for (const response of new Set([...outdated, ...this.#refutedCopies(found, space, key, owners)])) {
       const version = copyVersion(response.record!, VERSION_AT)
-      const error = await (response.server as Replica).store(() => buildHardDelete(key, version))
+      const error = await (response.server as Server).store(() => buildHardDelete(key, version))
       if (error !== undefined) throw error
     }
     const { entry } = found
     if (entry === undefined) return undefined
     // Matching versions aren't enough. Records restored from a snapshot have outdated stamps, and stay unreadable until
     // they're rewritten.
-    const stamping = replicas.stampingKeys(space, key, entry)
+    const stamping = servers.stampingKeys(space, key, entry)
     if (
       found.responses.every(
         (response) => hasSameVersion(response, entry) && !findLostMarker(response.record!, stamping, response),
@@ -488,47 +488,47 @@ export class AntiEntropyRepair {
    * Whether to keep a possibly stale value until clients have delivered their missed writes. If every replica is
    * behind or awaits a resync, none can confirm the value, so it may be the only copy of an unchanged entry.
    */
-  #mustAwaitDelivery(found: RedisLookup, owners: readonly Replica[]): boolean {
-    const { notes } = this.replicas
+  #mustAwaitDelivery(found: RedisLookup, owners: readonly Server[]): boolean {
+    const { notes } = this.servers
     return isUndecided(notes, found, owners) && owners.every((owner) => notes.mayLackEntries(owner))
   }
 
   async #restore(space: KeySpace, name: string, call: OperationContext, found?: RedisLookup): Promise<void> {
-    const error = await repairAllReplicas(this.replicas, space, name, call, found)
+    const error = await repairAllReplicas(this.servers, space, name, call, found)
     // Ignore persistent rejections, such as from a full server. Otherwise, the repair would never finish.
     if (isTransient(error)) throw error
   }
 
-  #isOutdated(response: ReplicaResponse, found: RedisLookup, space: KeySpace, key: string): boolean {
-    const { replicas } = this
+  #isOutdated(response: ServerResponse, found: RedisLookup, space: KeySpace, key: string): boolean {
+    const { servers } = this
     if (response.record === undefined || isTombstone(response.record)) return false
-    if (found.isPossiblyStale) return replicas.notes.names(response.server)
+    if (found.isPossiblyStale) return servers.notes.names(response.server)
     if (supportsRecord(response, found, key)) return false
     if (compareVersions(response.record, found.version, VERSION_AT) < 0) return true
     if (found.by === undefined || (found.state !== 'stale' && found.state !== 'invalidated')) return false
-    const own = invalidationOf(found.version, replicas.stampingKeys(space, key, found.record!), [response])
+    const own = invalidationOf(found.version, servers.stampingKeys(space, key, found.record!), [response])
     // On a server that missed the invalidation, the value would still look fresh.
     if (own === undefined) return true
     if (found.state === 'stale') return false
-    return own.staleSince !== undefined || !mayStopLoad(space, found, replicas.time.now())
+    return own.staleSince !== undefined || !mayStopLoad(space, found, servers.time.now())
   }
 
   /**
    * Returns the restored copies of an entry that can never be confirmed. One that all replicas hold stays, because its
    * namespace may hold originals without having been flagged yet.
    */
-  #refutedCopies(found: RedisLookup, space: KeySpace, key: string, owners: readonly Replica[]): ReplicaResponse[] {
+  #refutedCopies(found: RedisLookup, space: KeySpace, key: string, owners: readonly Server[]): ServerResponse[] {
     if (found.state !== 'unvouched') return []
-    const markers = this.replicas.stampingKeys(space, key, found.record!)
+    const markers = this.servers.stampingKeys(space, key, found.record!)
     const isOnAll = isOnAllReplicas(key, found.record!, markers, beforeRestarts(found.responses, markers), owners)
     return isOnAll && !found.isPossiblyStale ? [] : found.responses.filter((each) => isRestored(each, markers))
   }
 
   get #pattern(): string {
-    return new KeySpace(this.replicas.deps.root).patternBelow
+    return new KeySpace(this.servers.deps.root).patternBelow
   }
 
-  readonly #call = (): OperationContext => ({ ...askingAll(this.replicas.backgroundCall()), maxWaitWhileDown: 0 })
+  readonly #call = (): OperationContext => ({ ...askingAll(this.servers.backgroundCall()), maxWaitWhileDown: 0 })
 }
 
 function progressIn(content: unknown): Progress | undefined {
@@ -542,7 +542,7 @@ function stalledError(cause: CacheError): CacheError {
   return new CacheConnectionError(text, { code: 'CATCHING_UP', cause })
 }
 
-function missedChangesError({ id, isReplicated }: Replica): CacheError {
+function missedChangesError({ id, isReplicated }: Server): CacheError {
   const removed = isReplicated ? 'that other replicas could not confirm' : 'that were older than those changes'
   const text = `${id} missed changes from a process that has exited; entries on this server ${removed} were removed`
   return new CacheConnectionError(text, { node: id, code: 'MISSED_CHANGES' })

@@ -4,10 +4,10 @@
  */
 import type { CacheError } from '@mtaio/exceptions'
 import { type MissedWriteNote, mayBeDelivered, NOTE_LEASE, repairProgressKey } from '../../format/note.js'
-import type { ReplicaSet } from '../../operations/replica-set.js'
 import { sendWithRetry } from '../../operations/scans/scan.js'
+import type { ServerSet } from '../../operations/server-set.js'
 import { contentOf } from '../../per-server/documents/documents.js'
-import type { Replica } from '../../per-server/replica.js'
+import type { Server } from '../../per-server/server.js'
 import { MAX_AGE } from '../missed-write-notes/note-poller.js'
 
 /** How often to check whether all servers have caught up, in ms. */
@@ -26,23 +26,23 @@ const MAX_STANDSTILL = 10_000
  * @throws The signal's abort reason.
  */
 export async function settleNotes(
-  replicas: ReplicaSet,
+  servers: ServerSet,
   signal: AbortSignal | undefined,
 ): Promise<CacheError | undefined> {
-  const { notes, time, timers, deps } = replicas
-  if (replicas.all.length === 1) return undefined
+  const { notes, time, timers, deps } = servers
+  if (servers.all.length === 1) return undefined
   const began = time.now()
   let progress: string | undefined
   let advancedAt = deps.clock.now()
   for (;;) {
     if (signal?.aborted) throw signal.reason
-    const failure = (await Promise.all(replicas.all.map((server) => reach(replicas, server)))).find(Boolean)
+    const failure = (await Promise.all(servers.all.map((server) => reach(servers, server)))).find(Boolean)
     if (failure !== undefined) return failure
     await notes.pollNow()
-    const obstacle = whyUnsettled(replicas, began)
+    const obstacle = whyUnsettled(servers, began)
     if (obstacle === undefined) return undefined
-    const latest = await progressOf(replicas)
-    if (latest !== progress || mayAwaitPausedWriter(replicas, began)) advancedAt = deps.clock.now()
+    const latest = await progressOf(servers)
+    if (latest !== progress || mayAwaitPausedWriter(servers, began)) advancedAt = deps.clock.now()
     progress = latest
     if (deps.clock.now() - advancedAt > MAX_STANDSTILL) return obstacle
     await timers.pause(CHECK_EVERY)
@@ -56,7 +56,7 @@ export async function settleNotes(
  * Their operations wait for a new poll once the last one is `MAX_AGE` old. But they cut that wait short for a server
  * that was reported as failing within `NOTE_LEASE`, so both periods must pass.
  */
-export async function awaitOtherClients({ notes, time, timers }: ReplicaSet): Promise<void> {
+export async function awaitOtherClients({ notes, time, timers }: ServerSet): Promise<void> {
   const wait = Math.max(MAX_AGE, NOTE_LEASE)
   const left = notes.settledAt + wait - time.now()
   if (left > 0) await timers.pause(Math.min(left, wait))
@@ -66,16 +66,16 @@ export async function awaitOtherClients({ notes, time, timers }: ReplicaSet): Pr
  * Pings a server and checks whether it has restarted. Returns the error if either step fails. A server that has just
  * started may still be marked as down, and must be checked before entries are copied to it.
  */
-async function reach(replicas: ReplicaSet, server: Replica): Promise<CacheError | undefined> {
-  const call = { ...replicas.call(), maxWaitWhileDown: Number.POSITIVE_INFINITY }
-  return sendWithRetry(replicas, server, ['PING'], call, () => undefined).then(
+async function reach(servers: ServerSet, server: Server): Promise<CacheError | undefined> {
+  const call = { ...servers.call(), maxWaitWhileDown: Number.POSITIVE_INFINITY }
+  return sendWithRetry(servers, server, ['PING'], call, () => undefined).then(
     () => server.restartCheck.run(),
     (error: CacheError) => error,
   )
 }
 
 /** Returns an error that explains why a server may still be behind, or `undefined` if all have caught up. */
-function whyUnsettled({ notes, notePublisher, all }: ReplicaSet, began: number): CacheError | undefined {
+function whyUnsettled({ notes, notePublisher, all }: ServerSet, began: number): CacheError | undefined {
   // A high-latency server always lags behind an active writer, so only wait for changes that were missed before this
   // wait began.
   const isAwaited = (note: MissedWriteNote | undefined): note is MissedWriteNote =>
@@ -93,7 +93,7 @@ function whyUnsettled({ notes, notePublisher, all }: ReplicaSet, began: number):
 }
 
 /** Whether the scan may be waiting to see if a writer that has fallen silent resumes. That wait has its own limit. */
-function mayAwaitPausedWriter({ notes, time }: ReplicaSet, began: number): boolean {
+function mayAwaitPausedWriter({ notes, time }: ServerSet, began: number): boolean {
   return notes.standing.some((note) => note.isAbandoned && note.at <= began && mayBeDelivered(note, time.now()))
 }
 
@@ -101,7 +101,7 @@ function mayAwaitPausedWriter({ notes, time }: ReplicaSet, began: number): boole
  * Returns a string that changes as the repair scan progresses. It omits the stored timestamp, which changes even when
  * the same page of keys keeps failing.
  */
-async function progressOf({ all, deps }: ReplicaSet): Promise<string | undefined> {
+async function progressOf({ all, deps }: ServerSet): Promise<string | undefined> {
   const { reply } = await all[0]!.internalKeys.get(repairProgressKey(deps.root))
   return JSON.stringify(contentOf(reply), ['servers', 'cursor', 'renewals'])
 }

@@ -8,14 +8,14 @@ import { INVALIDATION_TTL } from '../../format/marker.js'
 import { MIN_RECORD_RETENTION } from '../../format/note.js'
 import { Flag } from '../../format/script-arguments.js'
 import { predecessorOf, type Version } from '../../format/version.js'
-import type { ReplicaSet } from '../../operations/replica-set.js'
+import type { ServerSet } from '../../operations/server-set.js'
 import {
   buildGapWrite,
   buildHardDelete,
   buildPromptGapWrite,
   buildTombstoneWrite,
 } from '../../per-server/record-writes.js'
-import type { Replica } from '../../per-server/replica.js'
+import type { Server } from '../../per-server/server.js'
 import type { Write } from '../../per-server/write.js'
 import { isOutOfSpace } from '../../transport/errors.js'
 import { handOffFromFallback } from './repair.js'
@@ -60,38 +60,34 @@ export function chooseDiscardMode(error: CacheError | undefined): DiscardMode {
  * @param fallbackServers - The fallback servers that received the write instead of the key's replicas.
  */
 export function queueMissedWrite(
-  replicas: ReplicaSet,
-  replica: Replica,
+  servers: ServerSet,
+  replica: Server,
   { space, name, key, isOriginal }: MissedEntry,
   version: Version,
-  fallbackServers: readonly Replica[],
+  fallbackServers: readonly Server[],
   mode: DiscardMode,
 ): void {
   const onArrived = (): void => {
     for (const fallback of fallbackServers) {
-      replicas.transfers.add(
-        { key, run: () => handOffFromFallback(replicas, fallback, space, name) },
-        replica,
-        fallback,
-      )
+      servers.transfers.add({ key, run: () => handOffFromFallback(servers, fallback, space, name) }, replica, fallback)
     }
     if (fallbackServers.length > 0 || !replica.isReplicated) return
-    replicas.transfers.add(
-      { key, run: () => repairAllReplicas(replicas, space, name, replicas.backgroundCall()) },
+    servers.transfers.add(
+      { key, run: () => repairAllReplicas(servers, space, name, servers.backgroundCall()) },
       replica,
     )
   }
-  const missedAt = replicas.time.now()
+  const missedAt = servers.time.now()
   const make = (): Write => {
     if (mode === 'deletion') return buildTombstoneWrite(key, version)
     if (mode === 'removal') return buildHardDelete(key, predecessorOf(version))
-    const isPrompt = replicas.time.now() < missedAt + PROMPT_DELIVERY
+    const isPrompt = servers.time.now() < missedAt + PROMPT_DELIVERY
     return (isPrompt ? buildPromptGapWrite : buildGapWrite)(key, predecessorOf(version))
   }
   // If the other replicas have restarted, only this one's older value confirms their copy (`../originals/confirmation.ts`).
   // An ordinary gap would destroy that evidence.
   const send = async (): Promise<CacheError | undefined> => {
-    const delay = replicas.time.now() - missedAt
+    const delay = servers.time.now() - missedAt
     if (delay < PROMPT_DELIVERY || delay >= PROMPT_REPLACEMENT) return replica.store(make)
     const gap = buildPromptGapWrite(key, predecessorOf(version))
     const outcome = await replica.apply({ ...gap, flags: Flag.NEEDS_VALUE })

@@ -3,10 +3,10 @@ import type { CacheError } from '@mtaio/exceptions'
 import type { KeySpace } from '../../format/keys.js'
 import { askingAll } from '../../operations/reads/all-replicas.js'
 import { readRecord } from '../../operations/reads/read-record.js'
-import type { ReplicaSet } from '../../operations/replica-set.js'
+import type { ServerSet } from '../../operations/server-set.js'
 import type { OperationContext } from '../../per-server/operation-context.js'
-import type { RedisLookup, ReplicaResponse } from '../../per-server/redis-lookup.js'
-import type { Replica } from '../../per-server/replica.js'
+import type { RedisLookup, ServerResponse } from '../../per-server/redis-lookup.js'
+import type { Server } from '../../per-server/server.js'
 import { repairReplicas } from '../reads/read-repair.js'
 
 /** Without a limit, a constantly renewed key would hold up a resync. */
@@ -19,7 +19,7 @@ const MAX_COPY_ATTEMPTS = 3
  * @param known - The result of a read that just queried all replicas, to avoid reading again.
  */
 export async function repairAllReplicas(
-  replicas: ReplicaSet,
+  servers: ServerSet,
   space: KeySpace,
   name: string,
   call: OperationContext,
@@ -27,16 +27,16 @@ export async function repairAllReplicas(
   attempt = 1,
 ): Promise<CacheError | undefined> {
   const request = { space, name, key: space.keyOf(name), skipsRepair: true }
-  const found = known ?? (await readRecord(replicas, request, askingAll(call)))
-  const { owners } = replicas.routing.routeOf(name)
-  const responses = found.responses as readonly ReplicaResponse<Replica>[]
+  const found = known ?? (await readRecord(servers, request, askingAll(call)))
+  const { owners } = servers.routing.routeOf(name)
+  const responses = found.responses as readonly ServerResponse<Server>[]
   // Keep a possibly stale value, because it may be the only copy of an unchanged entry. If it did change, the client
   // that delivers the missed writes removes it, or else anti-entropy repair does.
-  const copies = found.isPossiblyStale ? [] : repairReplicas(replicas, request, found, responses, owners)
+  const copies = found.isPossiblyStale ? [] : repairReplicas(servers, request, found, responses, owners)
   const results = await Promise.all(copies)
   // A renewal keeps a record's stamps, so a restarted replica whose record was just renewed still needs the copy.
   if (results.includes('renewed') && attempt < MAX_COPY_ATTEMPTS)
-    return repairAllReplicas(replicas, space, name, replicas.backgroundCall(), undefined, attempt + 1)
+    return repairAllReplicas(servers, space, name, servers.backgroundCall(), undefined, attempt + 1)
   const error = results.find((result) => result instanceof Error)
   const silent = owners.find((owner) => found.responseFrom(owner) === undefined)
   return error ?? silent?.catchingUp('did not respond while replicas were being compared')

@@ -11,11 +11,11 @@ import { MIN_RECORD_RETENTION } from '../../format/note.js'
 import { timeOf } from '../../format/version.js'
 import { readAllReplicas } from '../../operations/reads/all-replicas.js'
 import { readRecord } from '../../operations/reads/read-record.js'
-import type { ReplicaSet } from '../../operations/replica-set.js'
 import { pauseAfter, scan } from '../../operations/scans/scan.js'
 import { splitForCopying } from '../../operations/scans/slices.js'
+import type { ServerSet } from '../../operations/server-set.js'
 import { buildHardDelete, buildTombstoneWrite } from '../../per-server/record-writes.js'
-import type { Replica } from '../../per-server/replica.js'
+import type { Server } from '../../per-server/server.js'
 import { buildCopyWrite } from '../reads/read-repair.js'
 import { awaitOwnList, awaitUsableList } from './await-list.js'
 import { awaitOtherClients, settleNotes } from './await-recovery.js'
@@ -46,61 +46,61 @@ interface Task {
 const UNCONFIRMED =
   "has an entry that can't be copied while a replica lags behind running processes, so pause their writes"
 
-export async function repair(replicas: ReplicaSet, signal?: AbortSignal): Promise<RepairReport> {
-  await replicas.readiness.wait(replicas.call())?.catch((error) => {
-    if (replicas.lists.awaitedServer !== undefined) throw unfinished(error)
-    return awaitUsableList(replicas, error)
+export async function repair(servers: ServerSet, signal?: AbortSignal): Promise<RepairReport> {
+  await servers.readiness.wait(servers.call())?.catch((error) => {
+    if (servers.lists.awaitedServer !== undefined) throw unfinished(error)
+    return awaitUsableList(servers, error)
   })
-  const before = replicas.repairs
-  const { root } = replicas.deps
-  let failure = (await awaitOwnList(replicas, signal)) ?? (await settleNotes(replicas, signal))
+  const before = servers.repairs
+  const { root } = servers.deps
+  let failure = (await awaitOwnList(servers, signal)) ?? (await settleNotes(servers, signal))
   const seen = new Set<string>()
   let removed = 0
-  const taskFor = (replica: Replica, key: string): Task | undefined => {
+  const taskFor = (replica: Server, key: string): Task | undefined => {
     const parsed = parseKey(root, key)
     if (parsed?.kind !== 'entry') return undefined
-    const { owners } = replicas.routing.routeOf(parsed.name)
+    const { owners } = servers.routing.routeOf(parsed.name)
     const isMisplaced = !owners.includes(replica)
     if (seen.has(key) && !isMisplaced) return undefined
     seen.add(key)
     return { key, space: spaceAt(root, parsed.path), name: parsed.name, isMisplaced }
   }
-  const repairKey = async (replica: Replica, { space, name, isMisplaced }: Task): Promise<void> => {
-    const call = replicas.backgroundCall()
-    const found = await readAllReplicas(replicas, space, name, call, true)
+  const repairKey = async (replica: Server, { space, name, isMisplaced }: Task): Promise<void> => {
+    const call = servers.backgroundCall()
+    const found = await readAllReplicas(servers, space, name, call, true)
     // A possibly stale value is neither copied nor removed, so it may have only one copy.
     const error =
-      (await repairAllReplicas(replicas, space, name, call, found)) ??
+      (await repairAllReplicas(servers, space, name, call, found)) ??
       (found.isPossiblyStale ? replica.catchingUp(UNCONFIRMED) : undefined)
     failure ??= error
     // Keep a misplaced copy until all of the key's current replicas have the entry.
     if (!isMisplaced || error !== undefined) return
-    const left = await handOffFromFormerOwner(replicas, replica, space, name)
+    const left = await handOffFromFormerOwner(servers, replica, space, name)
     if (left === true) removed++
     else if (left !== false) failure ??= left
   }
-  const onMissed = (replica: Replica): void => {
+  const onMissed = (replica: Server): void => {
     failure ??= replica.catchingUp('has not listed all its keys')
   }
-  for await (const { replica, keys } of scan(
-    replicas,
+  for await (const { server: replica, keys } of scan(
+    servers,
     new KeySpace(root).patternBelow,
-    () => replicas.call(),
+    () => servers.call(),
     onMissed,
   )) {
     const tasks = keys.flatMap((key) => taskFor(replica, key) ?? [])
-    for (const slice of await splitForCopying(replicas, tasks, replica)) {
+    for (const slice of await splitForCopying(servers, tasks, replica)) {
       if (signal?.aborted) throw signal.reason
       await Promise.all(slice.map((task) => repairKey(replica, task)))
     }
-    await pauseAfter(replicas, tasks.length)
+    await pauseAfter(servers, tasks.length)
   }
-  await Promise.all(replicas.all.map((replica) => replica.isUp && afterWrites(replicas, replica)))
+  await Promise.all(servers.all.map((replica) => replica.isUp && afterWrites(servers, replica)))
   // Check again, because a server may have restarted or missed changes during the scan.
-  failure ??= await settleNotes(replicas, signal)
+  failure ??= await settleNotes(servers, signal)
   if (failure !== undefined) throw unfinished(failure)
-  await awaitOtherClients(replicas)
-  return { compared: seen.size, copied: replicas.repairs - before, removed }
+  await awaitOtherClients(servers)
+  return { compared: seen.size, copied: servers.repairs - before, removed }
 }
 
 function unfinished(cause: CacheError): CacheError {
@@ -113,9 +113,9 @@ function unfinished(cause: CacheError): CacheError {
  * Waits until the server has applied the removals that read repair sent in the background. Commands run in order, so
  * the `PING` reply arrives after them.
  */
-function afterWrites(replicas: ReplicaSet, replica: Replica): Promise<unknown> {
+function afterWrites(servers: ServerSet, replica: Server): Promise<unknown> {
   replica.flushWrites()
-  return replica.request(['PING'], replicas.call())
+  return replica.request(['PING'], servers.call())
 }
 
 /**
@@ -132,17 +132,17 @@ type HandoffResult = boolean | CacheError
  * `MIN_RECORD_RETENTION`. It's never moved if another client has reported that the server may have missed a later write.
  */
 export async function handOffFromFormerOwner(
-  replicas: ReplicaSet,
-  from: Replica,
+  servers: ServerSet,
+  from: Server,
   space: KeySpace,
   name: string,
 ): Promise<HandoffResult> {
-  const { notes, time } = replicas
+  const { notes, time } = servers
   notes.refresh()
-  await notes.whenKnown(replicas.backgroundCall().deadline)
+  await notes.whenKnown(servers.backgroundCall().deadline)
   const trustedFrom = time.now() - MIN_RECORD_RETENTION
   const upToDateFrom = notes.names(from) ? notes.missedUntil(from) + 1 : 0
-  return handOffToOwners(replicas, from, space, name, Math.max(trustedFrom, upToDateFrom))
+  return handOffToOwners(servers, from, space, name, Math.max(trustedFrom, upToDateFrom))
 }
 
 /**
@@ -151,12 +151,12 @@ export async function handOffFromFormerOwner(
  * has since expired.
  */
 export function handOffFromFallback(
-  replicas: ReplicaSet,
-  from: Replica,
+  servers: ServerSet,
+  from: Server,
   space: KeySpace,
   name: string,
 ): Promise<HandoffResult> {
-  return handOffToOwners(replicas, from, space, name, replicas.time.now() - MIN_RECORD_RETENTION)
+  return handOffToOwners(servers, from, space, name, servers.time.now() - MIN_RECORD_RETENTION)
 }
 
 /**
@@ -165,15 +165,15 @@ export function handOffFromFallback(
  * @param notBefore - Entries written before this time (ms since the epoch) are removed instead of moved.
  */
 async function handOffToOwners(
-  replicas: ReplicaSet,
-  from: Replica,
+  servers: ServerSet,
+  from: Server,
   space: KeySpace,
   name: string,
   notBefore: number,
 ): Promise<HandoffResult> {
   const key = space.keyOf(name)
-  const call = replicas.backgroundCall()
-  const found = await readRecord(replicas, { space, name, key, from }, call)
+  const call = servers.backgroundCall()
+  const found = await readRecord(servers, { space, name, key, from }, call)
   const { record, version } = found
   if (record === undefined && (found.responses[0]?.record === undefined || mayBeInternalKey(name))) return false
   if (record !== undefined && !record.isTombstone && record.rootLength !== space.rootLength) return false
@@ -183,10 +183,10 @@ async function handOffToOwners(
   if (isKept || isDeletion) {
     const make = () =>
       isKept
-        ? { ...buildCopyWrite(replicas, { space, name, key }, record!), flags: 0 }
+        ? { ...buildCopyWrite(servers, { space, name, key }, record!), flags: 0 }
         : buildTombstoneWrite(key, version)
     const errors = await Promise.all(
-      replicas.routing.routeOf(name).owners.map((owner) => (owner.isUp ? owner.store(make) : owner.failure)),
+      servers.routing.routeOf(name).owners.map((owner) => (owner.isUp ? owner.store(make) : owner.failure)),
     )
     // Keep the source record unless every replica has received it, because it may be the only copy.
     const error = errors.find(Boolean)

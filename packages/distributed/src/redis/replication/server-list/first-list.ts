@@ -4,18 +4,18 @@
  */
 import { tentativeRestartNoteFor } from '../../format/note.js'
 import { FIRST_LIST_WAIT, type ServerList } from '../../format/server-list.js'
-import type { ClusterClock } from '../../per-server/clock/cluster-clock.js'
+import type { SharedClock } from '../../per-server/clock/shared-clock.js'
 import { type PastUse, storeWait } from '../../per-server/documents/server-list.js'
 import { storeNote } from '../../per-server/documents/store-note.js'
-import type { Replica } from '../../per-server/replica.js'
+import type { Server } from '../../per-server/server.js'
 
-/** The part of a `ReplicaSet` that is used here. */
-interface Replicas {
-  readonly wanted: readonly Replica[]
-  readonly connected: readonly Replica[]
+/** The part of a `ServerSet` that is used here. */
+interface ServerSetView {
+  readonly wanted: readonly Server[]
+  readonly connected: readonly Server[]
   readonly wantedFactor: number
-  readonly time: ClusterClock
-  readonly notes: { pollNow(servers: readonly Replica[]): Promise<void> }
+  readonly time: SharedClock
+  readonly notes: { pollNow(servers: readonly Server[]): Promise<void> }
 }
 
 /** A new cache's first write or queued removal can reach a server before the list does, but not by this many ms. */
@@ -23,21 +23,21 @@ const FIRST_LIST_DELAY = 10_000
 
 export class FirstList {
   /** What each server showed at its first read. */
-  readonly #pastUses = new Map<Replica, PastUse>()
+  readonly #pastUses = new Map<Server, PastUse>()
   /** When the first of the cache's clients began to wait, in ms since the epoch. */
   #waitingSince = Number.POSITIVE_INFINITY
   #storingWait: Promise<unknown> | undefined
   #requestingResync: Promise<void> | undefined
 
-  constructor(private readonly replicas: Replicas) {}
+  constructor(private readonly servers: ServerSetView) {}
 
-  learn(server: Replica, pastUse: PastUse): void {
+  learn(server: Server, pastUse: PastUse): void {
     this.#pastUses.set(server, pastUse)
   }
 
   /** A server that hasn't answered and may hold all of the cache's entries, unless the wait for it is over. */
-  get awaited(): Replica | undefined {
-    const { wanted, time } = this.replicas
+  get awaited(): Server | undefined {
+    const { wanted, time } = this.servers
     const areOthersUnused = [...this.#pastUses.values()].every(({ kind }) => kind === 'unused')
     if (!areOthersUnused || time.now() >= this.#waitingSince + FIRST_LIST_WAIT) return undefined
     return wanted.find((server) => !this.#pastUses.has(server))
@@ -49,16 +49,16 @@ export class FirstList {
 
   /** Whether the wait has run out, so that replicas count as new although a silent one may hold their entries. */
   get isGuess(): boolean {
-    const { wanted, wantedFactor, time } = this.replicas
+    const { wanted, wantedFactor, time } = this.servers
     const hasRunOut = time.now() >= this.#waitingSince + FIRST_LIST_WAIT
     return hasRunOut && wantedFactor > 1 && wanted.some((server) => !this.#pastUses.has(server))
   }
 
   /** Records a guess on the empty servers, so that no client takes their lack of a session for a logout. */
   requestResync(): Promise<void> {
-    const { time, notes } = this.replicas
+    const { time, notes } = this.servers
     const empty = [...this.#pastUses].filter(([, { kind }]) => kind === 'unused').map(([server]) => server)
-    const store = (server: Replica): Promise<unknown> =>
+    const store = (server: Server): Promise<unknown> =>
       storeNote(server, tentativeRestartNoteFor(server.id, time.now()))
     this.#requestingResync ??= Promise.all(empty.map(store)).then(() => notes.pollNow(empty))
     return this.#requestingResync
@@ -66,7 +66,7 @@ export class FirstList {
 
   /** Starts the wait, or joins another client's. The servers keep its time, because a process may live for one call. */
   beginWait(): Promise<unknown> {
-    const now = Math.floor(this.replicas.time.now())
+    const now = Math.floor(this.servers.time.now())
     const join = (since: number): void => {
       this.#waitingSince = Math.min(this.#waitingSince, since)
     }
@@ -77,12 +77,12 @@ export class FirstList {
 
   /** Returns the list of the server that seems to have been the cache's only one, if there is such a server. */
   get ofOnlyServer(): ServerList | undefined {
-    const alone = this.replicas.connected.filter((server) => this.#wasAlone(server))
+    const alone = this.servers.connected.filter((server) => this.#wasAlone(server))
     return alone.length === 1 ? { ids: [alone[0]!.id], replicationFactor: 1 } : undefined
   }
 
-  #wasAlone(server: Replica): boolean {
-    const { connected, wantedFactor, time } = this.replicas
+  #wasAlone(server: Server): boolean {
+    const { connected, wantedFactor, time } = this.servers
     const pastUse = this.#pastUses.get(server)
     if (pastUse?.kind !== 'unreplicated') return pastUse?.kind === 'alone'
     if (time.now() - pastUse.changedAt <= FIRST_LIST_DELAY) return false

@@ -8,20 +8,20 @@ import { noteKeysOf, repairProgressKey } from '../../format/note.js'
 import type { ServerList } from '../../format/server-list.js'
 import { copyVersion, timeOf } from '../../format/version.js'
 import { Placement } from '../../operations/placement.js'
-import type { ReplicaSet } from '../../operations/replica-set.js'
 import { scanServer } from '../../operations/scans/scan.js'
 import { belongsToAnotherCache, readHeaderDirectly } from '../../operations/scans/scanned-keys.js'
+import type { ServerSet } from '../../operations/server-set.js'
 import { sendInBackground } from '../../per-server/commands/send-in-background.js'
 import type { OperationContext } from '../../per-server/operation-context.js'
 import { buildHardDelete } from '../../per-server/record-writes.js'
-import type { Replica } from '../../per-server/replica.js'
+import type { Server } from '../../per-server/server.js'
 
 /**
  * Invalidates all records on a server that's about to be added, and drops its notes, which may have been resolved since.
  *
  * @throws CacheError
  */
-export async function forgetEarlierUse({ deps }: ReplicaSet, server: Replica): Promise<void> {
+export async function forgetEarlierUse({ deps }: ServerSet, server: Server): Promise<void> {
   const marker = new KeySpace(deps.root).markers[0]!
   const keys = [marker, backupMarkerKey(marker), repairProgressKey(deps.root), ...noteKeysOf(deps.root)]
   const { error } = await sendInBackground(server, ['DEL', ...keys])
@@ -36,17 +36,17 @@ export async function forgetEarlierUse({ deps }: ReplicaSet, server: Replica): P
  * @throws CacheError
  */
 export async function removeLeftovers(
-  replicas: ReplicaSet,
-  server: Replica,
+  servers: ServerSet,
+  server: Server,
   { ids, replicationFactor }: ServerList,
   staleUntil: number,
   isCurrent: () => boolean,
 ): Promise<void> {
-  const { lists, deps } = replicas
+  const { lists, deps } = servers
   const id = lists.idOf(server)
   if (staleUntil === 0 && ids.includes(id) && ids.length === replicationFactor) return
   const placement = new Placement(ids)
-  const call = (): OperationContext => ({ ...replicas.backgroundCall(), maxWaitWhileDown: 0 })
+  const call = (): OperationContext => ({ ...servers.backgroundCall(), maxWaitWhileDown: 0 })
   const remove = async (key: string): Promise<void> => {
     const entry = parseKey(deps.root, key)
     if (entry?.kind !== 'entry') return
@@ -60,7 +60,7 @@ export async function removeLeftovers(
     const error = await server.store(() => buildHardDelete(key, version))
     if (error !== undefined) throw error
   }
-  for await (const keys of scanServer(replicas, server, new KeySpace(deps.root).patternBelow, call)) {
+  for await (const keys of scanServer(servers, server, new KeySpace(deps.root).patternBelow, call)) {
     lists.refresh()
     if (!isCurrent()) return
     await Promise.all(keys.map(remove))

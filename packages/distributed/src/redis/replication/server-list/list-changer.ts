@@ -20,10 +20,10 @@ import {
   storedListKeyOf,
   wishTimeOf,
 } from '../../format/server-list.js'
-import type { ReplicaSet } from '../../operations/replica-set.js'
+import type { ServerSet } from '../../operations/server-set.js'
 import { changeDocument } from '../../per-server/documents/documents.js'
 import { storeNote } from '../../per-server/documents/store-note.js'
-import type { Replica } from '../../per-server/replica.js'
+import type { Server } from '../../per-server/server.js'
 import { forgetEarlierUse, removeLeftovers } from './leftovers.js'
 
 /** How long to wait after an attempt that failed, or found the servers unready for a step, in ms. */
@@ -34,7 +34,7 @@ interface Step {
   readonly stored: StoredList
   readonly target: ServerList
   /** The servers of the stored list. */
-  readonly current: readonly Replica[]
+  readonly current: readonly Server[]
   /**
    * Whether a removal goes ahead without a resync. No client is left that could resync the remaining servers, so a dead
    * one would otherwise block its own removal forever.
@@ -47,10 +47,10 @@ export class ListChanger {
   /** In ms on the monotonic clock. */
   #retryAt = LONG_AGO
 
-  constructor(private readonly replicas: ReplicaSet) {}
+  constructor(private readonly servers: ServerSet) {}
 
   runIfNeeded(): void {
-    const { deps, isClosed } = this.replicas
+    const { deps, isClosed } = this.servers
     if (this.#running !== undefined || isClosed || deps.clock.now() < this.#retryAt) return
     // Start in a later microtask, because the work calls this method again whenever it learns something.
     this.#running = Promise.resolve()
@@ -64,7 +64,7 @@ export class ListChanger {
 
   /** Gives the current change a moment to finish, so that short-lived processes make progress too. */
   close(): Promise<void> | undefined {
-    const { timers, deps, lists } = this.replicas
+    const { timers, deps, lists } = this.servers
     if (this.#running === undefined) return undefined
     const isSteady = lists.stored?.wish === undefined && isSameList(lists.stored?.list, lists.wanted)
     if (isSteady && this.#behind.length === 0) return undefined
@@ -73,7 +73,7 @@ export class ListChanger {
 
   /** Makes the change that's due, if any. Resolves to `false` if it has to be tried again. */
   async #advance(): Promise<boolean> {
-    const { lists, time } = this.replicas
+    const { lists, time } = this.servers
     if (lists.lacksServer) return true
     const stored = lists.stored!
     const { list, next, wish, wishedAt } = stored
@@ -95,7 +95,7 @@ export class ListChanger {
 
   /** Returns what this client wishes for while it has another list than `list`, and can't announce a step. */
   #wishFor(list: ServerList): ServerList | undefined {
-    const { lists } = this.replicas
+    const { lists } = this.servers
     const canCopy = this.#canCopy(list)
     const target = stepToward(list, lists.wanted, canCopy)
     if (!isRemoval(list, target) && !isRemoval(list, lists.wanted)) return lists.wanted
@@ -105,13 +105,13 @@ export class ListChanger {
 
   /** Whether this client reaches every listed server, as a resync requires. */
   #canCopy(list: ServerList): boolean {
-    const servers = [...this.replicas.lists.serversOf(list).values()]
+    const servers = [...this.servers.lists.serversOf(list).values()]
     return servers.length === list.ids.length && servers.every(({ isUp }) => isUp)
   }
 
   /** Whether this client has no objection to another client's wish. */
   #accepts(list: ServerList, wish: ServerList): boolean {
-    const { lists } = this.replicas
+    const { lists } = this.servers
     if (isRemoval(list, wish)) {
       // That wish gives up on the servers' entries, which this client may still be able to copy.
       const known = lists.serversOf(list)
@@ -125,7 +125,7 @@ export class ListChanger {
 
   /** Announces the next step if it's due and safe. */
   async #announceIfReady(stored: StoredList): Promise<boolean> {
-    const { lists, notes, wanted, all } = this.replicas
+    const { lists, notes, wanted, all } = this.servers
     const step = this.#planStep(stored)
     if (step === undefined) return false
     // Servers that aren't listed yet aren't polled, and may know of a later state.
@@ -140,7 +140,7 @@ export class ListChanger {
 
   /** Returns the next step toward this client's list, if one is due. */
   #planStep(stored: StoredList): Step | undefined {
-    const { lists, time } = this.replicas
+    const { lists, time } = this.servers
     const { list, wish, wishedAt } = stored
     const canCopy = this.#canCopy(list)
     const target = stepToward(list, lists.wanted, canCopy)
@@ -153,8 +153,8 @@ export class ListChanger {
   }
 
   /** Whether the step is safe right now, so check again after each wait. `servers` are those of its target. */
-  #isReady({ stored, target, isOverdue }: Step, servers: readonly Replica[]): boolean {
-    const { lists, wanted } = this.replicas
+  #isReady({ stored, target, isOverdue }: Step, servers: readonly Server[]): boolean {
+    const { lists, wanted } = this.servers
     return (
       this.#isCurrent(stored) &&
       lists.isRequested &&
@@ -166,23 +166,23 @@ export class ListChanger {
   }
 
   #isCurrent(stored: StoredList): boolean {
-    return this.replicas.lists.stored === stored && !this.replicas.isClosed
+    return this.servers.lists.stored === stored && !this.servers.isClosed
   }
 
   /** Removes the data that the servers must not serve under the new list. */
-  async #prepare({ stored, target, current, isOverdue }: Step, servers: readonly Replica[]): Promise<void> {
-    const { replicas } = this
-    for (const server of servers) {
-      if (!current.includes(server)) await forgetEarlierUse(replicas, server)
+  async #prepare({ stored, target, current, isOverdue }: Step, listed: readonly Server[]): Promise<void> {
+    const { servers } = this
+    for (const server of listed) {
+      if (!current.includes(server)) await forgetEarlierUse(servers, server)
       // Clients of one server don't read the notes that would keep them from using its stale values.
-      const staleUntil = isOverdue && target.ids.length === 1 ? replicas.notes.missedUntil(server) : 0
-      await removeLeftovers(replicas, server, stored.list, staleUntil, () => this.#isCurrent(stored))
+      const staleUntil = isOverdue && target.ids.length === 1 ? servers.notes.missedUntil(server) : 0
+      await removeLeftovers(servers, server, stored.list, staleUntil, () => this.#isCurrent(stored))
     }
-    await replicas.notes.pollNow()
+    await servers.notes.pollNow()
   }
 
-  async #announce(step: Step, servers: readonly Replica[]): Promise<boolean> {
-    const { discards, time } = this.replicas
+  async #announce(step: Step, servers: readonly Server[]): Promise<boolean> {
+    const { discards, time } = this.servers
     const { stored, target } = step
     const obstacles = this.#obstaclesTo(stored, target)
     if (obstacles.length > 0) {
@@ -197,7 +197,7 @@ export class ListChanger {
 
   /** Returns the notes that say that a remaining server lacks entries. After a step, it may be a key's only source. */
   #obstaclesTo({ list, previous }: StoredList, target: ServerList): MissedWriteNote[] {
-    const { notes, notePublisher } = this.replicas
+    const { notes, notePublisher } = this.servers
     // Clients of one server neither read nor resolve notes.
     if (list.ids.length === 1) return []
     // A rollback needn't wait for the resync, which may have lost its clients. The original copies are still there.
@@ -211,7 +211,7 @@ export class ListChanger {
 
   /** Requests the resync before any client uses the new list, because a key's new first replica may still lack it. */
   async #completeStep(stored: StoredList): Promise<boolean> {
-    const { lists, time } = this.replicas
+    const { lists, time } = this.servers
     const { list, at } = stored.next!
     const servers = [...lists.serversOf(list).values()].filter(({ isUp }) => isUp)
     if (stored.list.replicationFactor === 1 && list.replicationFactor > 1) {
@@ -227,13 +227,13 @@ export class ListChanger {
 
   /** Translates listed IDs to this client's own, which notes use. */
   #namesOf(ids: readonly string[]): string[] {
-    const { lists, connected } = this.replicas
+    const { lists, connected } = this.servers
     return ids.map((id) => connected.find((server) => lists.idOf(server) === id)?.id ?? id)
   }
 
   /** Follows a state unless it's outdated, and stores the latest one on each server that lacks it. */
   async #store(stored: StoredList): Promise<boolean> {
-    const { lists } = this.replicas
+    const { lists } = this.servers
     if (outranks(stored, lists.stored)) {
       lists.stored = stored
       lists.follow()
@@ -242,13 +242,13 @@ export class ListChanger {
   }
 
   /** The reachable servers that lack the latest state. */
-  get #behind(): Replica[] {
-    const { lists, connected } = this.replicas
+  get #behind(): Server[] {
+    const { lists, connected } = this.servers
     return connected.filter((server) => server.isUp && lists.isBehind(server))
   }
 
-  async #storeOn(server: Replica): Promise<boolean> {
-    const { lists, deps } = this.replicas
+  async #storeOn(server: Server): Promise<boolean> {
+    const { lists, deps } = this.servers
     let latest: ReturnType<typeof listCopyIn>
     const error = await changeDocument(server, storedListKeyOf(deps.root), (content) => {
       latest = listCopyIn(content)

@@ -3,12 +3,12 @@
  * afterward and lose its retry queue, so any stale copies must first be removed or reported to the other clients.
  */
 import { timeOf, type Version } from '../../format/version.js'
-import type { ReplicaSet } from '../../operations/replica-set.js'
 import type { Route } from '../../operations/routing.js'
-import { MAX_LEAD } from '../../per-server/clock/cluster-clock.js'
+import type { ServerSet } from '../../operations/server-set.js'
+import { MAX_LEAD } from '../../per-server/clock/shared-clock.js'
 import type { OperationContext } from '../../per-server/operation-context.js'
 import { buildHardDelete } from '../../per-server/record-writes.js'
-import type { Replica } from '../../per-server/replica.js'
+import type { Server } from '../../per-server/server.js'
 import { MAX_AGE } from '../missed-write-notes/note-poller.js'
 import { STRAGGLER_WAIT } from '../missed-write-notes/note-publisher.js'
 
@@ -16,22 +16,22 @@ export interface StoredChange {
   readonly key: string
   readonly version: Version
   /** The servers that have stored the change. Slower servers are appended as they acknowledge it. */
-  readonly storedOn: readonly Replica[]
+  readonly storedOn: readonly Server[]
   /** The number of servers required for the write quorum. */
   readonly needed: number
   /** The replicas that hadn't stored the change when it reached its quorum. */
-  readonly lacking: readonly Replica[]
+  readonly lacking: readonly Server[]
   /**
    * The servers in `lacking` that may still respond, each with a promise for its response. The change is already queued
    * for the rest.
    */
-  readonly stragglers: ReadonlyMap<Replica, Promise<void>>
+  readonly stragglers: ReadonlyMap<Server, Promise<void>>
   /** The key's route, set if fallback servers may hold a copy from an earlier outage. */
   readonly route: Route | undefined
   /** A replica to wait for even if it's slow, for as long as a retry with a future version could reach it in time. */
-  readonly required: Replica | undefined
+  readonly required: Server | undefined
   /** If the change may reset a counter: the replica that runs its increments. */
-  readonly counterReplica: Replica | undefined
+  readonly counterReplica: Server | undefined
 }
 
 /**
@@ -41,17 +41,17 @@ export interface StoredChange {
  * @throws CacheQuorumError if the missed write couldn't be recorded on the servers.
  */
 export function beforeAcknowledging(
-  replicas: ReplicaSet,
+  servers: ServerSet,
   change: StoredChange,
   call: OperationContext,
 ): Promise<unknown> | undefined {
-  const noting = change.lacking.length === 0 ? undefined : leaveNoteIfNeeded(replicas, change, call)
-  const removing = change.route && removeFromFallbackServers(replicas, change.key, change.route, call)
+  const noting = change.lacking.length === 0 ? undefined : leaveNoteIfNeeded(servers, change, call)
+  const removing = change.route && removeFromFallbackServers(servers, change.key, change.route, call)
   return noting && removing ? Promise.all([noting, removing]) : (noting ?? removing)
 }
 
-async function leaveNoteIfNeeded(replicas: ReplicaSet, change: StoredChange, call: OperationContext): Promise<void> {
-  const { notePublisher, timers, deps } = replicas
+async function leaveNoteIfNeeded(servers: ServerSet, change: StoredChange, call: OperationContext): Promise<void> {
+  const { notePublisher, timers, deps } = servers
   const awaited = [...change.stragglers]
     .filter(([server]) => !notePublisher.isLate(server, change.storedOn.at(-1)!))
     .map(([, answered]) => answered)
@@ -69,7 +69,7 @@ async function leaveNoteIfNeeded(replicas: ReplicaSet, change: StoredChange, cal
     )
   const { counterReplica } = change
   if (counterReplica === undefined || !lacking.includes(counterReplica)) return
-  await awaitNoteReaders(replicas, counterReplica, change.stragglers.get(counterReplica), call)
+  await awaitNoteReaders(servers, counterReplica, change.stragglers.get(counterReplica), call)
 }
 
 /**
@@ -79,8 +79,8 @@ async function leaveNoteIfNeeded(replicas: ReplicaSet, change: StoredChange, cal
  * @param answered - Resolves when the server responds, if the change is still on its way there.
  */
 async function awaitNoteReaders(
-  { notePublisher, timers, deps }: ReplicaSet,
-  server: Replica,
+  { notePublisher, timers, deps }: ServerSet,
+  server: Server,
   answered: Promise<void> | undefined,
   call: OperationContext,
 ): Promise<void> {
@@ -93,12 +93,12 @@ async function awaitNoteReaders(
 }
 
 function removeFromFallbackServers(
-  replicas: ReplicaSet,
+  servers: ServerSet,
   key: string,
   route: Route,
   call: OperationContext,
 ): Promise<unknown> | undefined {
-  const { notes, timers, time } = replicas
+  const { notes, timers, time } = servers
   const remove = (): Promise<unknown> | undefined => {
     const fallbackServers = route.all.filter((each) => notes.wasFallback(each) && !route.owners.includes(each))
     if (fallbackServers.length === 0) return undefined

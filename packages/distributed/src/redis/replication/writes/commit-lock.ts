@@ -11,13 +11,13 @@ import { type CacheError, CacheQuorumError } from '@mtaio/exceptions'
 import { markRefused } from '../../../store/outcome.js'
 import { Opcode } from '../../format/script-arguments.js'
 import { NO_VERSION } from '../../format/version.js'
-import type { ReplicaSet } from '../../operations/replica-set.js'
 import { pauseBeforeRetry, tryServersInOrder } from '../../operations/retry.js'
+import type { ServerSet } from '../../operations/server-set.js'
 import { applyAtomically, type Conflicts } from '../../operations/writes/conditional-write.js'
 import type { OperationContext } from '../../per-server/operation-context.js'
 import { majorityOf } from '../../per-server/quorums.js'
 import { buildHardDelete, buildTombstoneWrite } from '../../per-server/record-writes.js'
-import { preferUp, type Replica } from '../../per-server/replica.js'
+import { preferUp, type Server } from '../../per-server/server.js'
 import type { Write } from '../../per-server/write.js'
 
 export interface LockRequest {
@@ -38,7 +38,7 @@ export interface LockRequest {
  * lock and the keys are in different slots.
  */
 export function canLockMajority(
-  { slotStrategy }: ReplicaSet,
+  { slotStrategy }: ServerSet,
   { key, lock, rivals }: LockRequest,
   { quorums: { replicationFactor } }: OperationContext,
 ): boolean {
@@ -59,25 +59,25 @@ const LOCK_PAUSE = 10
  * @throws CacheQuorumError if too few replicas are reachable.
  */
 export async function runExclusively<R>(
-  replicas: ReplicaSet,
+  servers: ServerSet,
   request: LockRequest,
   call: OperationContext,
-  run: (coordinators: readonly Replica[], skippedReplicas: number) => Promise<R>,
+  run: (coordinators: readonly Server[], skippedReplicas: number) => Promise<R>,
 ): Promise<R | Conflicts> {
   const { place, lock, rivals, checks } = request
   const { replicationFactor } = call.quorums
-  const { owners } = replicas.routing.routeOf(place)
+  const { owners } = servers.routing.routeOf(place)
   const majority = majorityOf(replicationFactor)
   if (owners.length === 1 && !owners[0]!.isUp) {
-    await awaitAnswer(replicas, owners, call)
+    await awaitAnswer(servers, owners, call)
     return run(owners, 0)
   }
-  if (!canLockMajority(replicas, request, call) && owners.every(({ isUp }) => isUp)) return run(owners.slice(0, 1), 0)
+  if (!canLockMajority(servers, request, call) && owners.every(({ isUp }) => isUp)) return run(owners.slice(0, 1), 0)
   let slowestRoundTrip = 0
   for (let retries = 0; ; retries++) {
     // Use a new version for each attempt, so that a late release of the previous one's lock can't remove this one.
-    const version = replicas.time.nextVersion()
-    const left = call.deadline - replicas.deps.clock.now()
+    const version = servers.time.nextVersion()
+    const left = call.deadline - servers.deps.clock.now()
     // Expecting `NO_VERSION` ensures that another client's lock is never overwritten, whatever its version.
     const writes = [
       ...checks,
@@ -87,8 +87,8 @@ export async function runExclusively<R>(
       })),
       { ...buildTombstoneWrite(lock, version, NO_VERSION), ttl: Math.ceil(left) + LOCK_MARGIN },
     ]
-    const asked: Replica[] = []
-    const locked: Replica[] = []
+    const asked: Server[] = []
+    const locked: Server[] = []
     const errors = new Map<string, CacheError>()
     let conflicts: Conflicts
     try {
@@ -96,13 +96,13 @@ export async function runExclusively<R>(
       // down come last.
       for (const replica of preferUp(owners)) {
         asked.push(replica)
-        const askedAt = replicas.deps.clock.now()
+        const askedAt = servers.deps.clock.now()
         const { error, conflicts: found } = await applyAtomically(replica, writes, call)
         if (error !== undefined) {
           errors.set(replica.id, error)
           continue
         }
-        slowestRoundTrip = Math.max(slowestRoundTrip, replicas.deps.clock.now() - askedAt)
+        slowestRoundTrip = Math.max(slowestRoundTrip, servers.deps.clock.now() - askedAt)
         conflicts = found
         if (conflicts !== undefined) break
         locked.push(replica)
@@ -122,7 +122,7 @@ export async function runExclusively<R>(
       for (const replica of asked) void replica.storeOrQueue(() => buildHardDelete(lock, version, NO_VERSION))
     }
     if (conflicts === undefined) {
-      const pause = pauseBeforeRetry(replicas, errors, call, retries, true)
+      const pause = pauseBeforeRetry(servers, errors, call, retries, true)
       if (pause !== undefined) {
         await pause
         continue
@@ -134,8 +134,8 @@ export async function runExclusively<R>(
     // Stop waiting while there's still time to lock, write, and replicate. An attempt that times out would report an
     // outage or an unknown outcome instead of a conflict.
     const needed = 2 * LOCK_PAUSE + (majority + 2) * slowestRoundTrip
-    if (isChanged || call.deadline - replicas.deps.clock.now() <= needed) return conflicts
-    await replicas.timers.pause(LOCK_PAUSE * replicas.deps.random())
+    if (isChanged || call.deadline - servers.deps.clock.now() <= needed) return conflicts
+    await servers.timers.pause(LOCK_PAUSE * servers.deps.random())
   }
 }
 
@@ -143,11 +143,11 @@ export async function runExclusively<R>(
  * Waits for a server that's marked as down to respond, up to the usual limit for an operation. A commit sent now could
  * go unanswered, and the client would then have to delete the transaction's keys to be safe.
  */
-async function awaitAnswer(replicas: ReplicaSet, owners: readonly Replica[], call: OperationContext): Promise<void> {
-  const ping = async (replica: Replica): Promise<CacheError | undefined> =>
+async function awaitAnswer(servers: ServerSet, owners: readonly Server[], call: OperationContext): Promise<void> {
+  const ping = async (replica: Server): Promise<CacheError | undefined> =>
     (await replica.untilDown((onSlow) => replica.request(['PING'], { deadline: call.deadline }, onSlow))).error
   try {
-    await tryServersInOrder(replicas, owners, call, ping)
+    await tryServersInOrder(servers, owners, call, ping)
   } catch (error) {
     throw markRefused(error as CacheError)
   }

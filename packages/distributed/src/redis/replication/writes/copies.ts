@@ -5,8 +5,8 @@ import { VERSION_AT } from '../../format/envelope.js'
 import type { KeySpace } from '../../format/keys.js'
 import { Flag } from '../../format/script-arguments.js'
 import { copyVersion } from '../../format/version.js'
-import type { ReplicaSet } from '../../operations/replica-set.js'
-import { replicate } from '../../operations/writes/replicate.js'
+import type { ServerSet } from '../../operations/server-set.js'
+import { writeRecord } from '../../operations/writes/write-record.js'
 import type { WriteResult } from '../../operations/writes/write-request.js'
 import type { OperationContext } from '../../per-server/operation-context.js'
 import { majorityOf } from '../../per-server/quorums.js'
@@ -18,16 +18,16 @@ import type { NamedWrite } from '../../servers/requests.js'
  * conditions (`expected` and `fence`) are removed for the others.
  */
 export async function replicateFromCoordinator(
-  replicas: ReplicaSet,
+  servers: ServerSet,
   space: KeySpace,
   name: string,
   write: Write,
   call: OperationContext,
 ): Promise<WriteResult | undefined> {
-  if (replicas.all.length === 1) return undefined
+  if (servers.all.length === 1) return undefined
   const version = copyVersion(write.envelope, VERSION_AT)
   const copy = { ...write, expected: undefined, fence: undefined, flags: Flag.REPLACES_ANYWAY, isCopy: true }
-  return replicate(replicas, { kind: 'copy', space, name, version, make: () => copy }, call)
+  return writeRecord(servers, { kind: 'copy', space, name, version, make: () => copy }, call)
 }
 
 /**
@@ -37,7 +37,7 @@ export async function replicateFromCoordinator(
  * @throws CacheTransactionError with the code `'UNKNOWN_OUTCOME'` if too few replicas do
  */
 export async function replicateToMajority(
-  replicas: ReplicaSet,
+  servers: ServerSet,
   space: KeySpace,
   writes: readonly NamedWrite[],
   call: OperationContext,
@@ -50,7 +50,7 @@ export async function replicateToMajority(
   let cause: unknown
   try {
     const results = await Promise.all(
-      writes.map((each) => replicateFromCoordinator(replicas, space, each.name, each, most)),
+      writes.map((each) => replicateFromCoordinator(servers, space, each.name, each, most)),
     )
     if (results.every((result) => result === undefined || result.copies >= fewest)) return
   } catch (error) {

@@ -8,7 +8,7 @@ import { isTombstone } from '../../format/envelope.js'
 import { timeOf } from '../../format/version.js'
 import type { WriteAttempt } from '../../operations/writes/write-attempt.js'
 import type { WriteRequest } from '../../operations/writes/write-request.js'
-import { preferUp, type Replica } from '../../per-server/replica.js'
+import { preferUp, type Server } from '../../per-server/server.js'
 import { isTransient, isWriteRefusal } from '../../transport/errors.js'
 import { chooseDiscardMode, queueMissedWrite } from '../repair/queue-missed-write.js'
 import { beforeAcknowledging } from './acknowledgement.js'
@@ -40,7 +40,7 @@ export function coverLackingReplicas(attempt: SentWrite): Promise<unknown> | und
     required: attempt.request.awaitsFirstReplica ? preferUp(owners)[0] : undefined,
     counterReplica: attempt.request.mayResetCounter ? owners[0] : undefined,
   }
-  return beforeAcknowledging(attempt.replicas, change, attempt.call)
+  return beforeAcknowledging(attempt.servers, change, attempt.call)
 }
 
 /**
@@ -52,7 +52,7 @@ export function spreadPartialWrite(attempt: SentWrite): void {
   for (const owner of lacking) queueFor(attempt, owner)
   if (!needsNote(attempt.request)) return
   const partialWrite = { lacking, storedOn: stored, needed: 1, time: timeOf(attempt.version) }
-  attempt.replicas.notePublisher.leave(partialWrite, attempt.replicas.call())?.catch(() => undefined)
+  attempt.servers.notePublisher.leave(partialWrite, attempt.servers.call())?.catch(() => undefined)
 }
 
 /**
@@ -67,16 +67,16 @@ function needsNote({ kind, isNew, isOrdered }: WriteRequest): boolean {
  * Queues the write for a replica that missed it (hinted handoff). If the replica rejected the write, also reports the
  * error.
  */
-export function queueFor(attempt: SentWrite, replica: Replica, error = attempt.targets.errors.get(replica.id)): void {
-  const { replicas, request, version } = attempt
+export function queueFor(attempt: SentWrite, replica: Server, error = attempt.targets.errors.get(replica.id)): void {
+  const { servers, request, version } = attempt
   const { lacking, asked, fallbackServers } = attempt.targets
   if (!lacking.includes(replica)) return
   if (error !== undefined && error.code !== 'CLOSED' && (!isTransient(error) || isWriteRefusal(error)))
-    replicas.reportRefusal(replica, error)
+    servers.reportRefusal(replica, error)
   if (request.isForAllServers) return request.queue?.(replica, version)
   const { key, envelope, expected } = attempt.write
   const entry = { space: request.space, name: request.name, key, isOriginal: attempt.call.isOriginal }
   const usedFallbacks = asked.filter((each) => fallbackServers.includes(each))
   const mode = isTombstone(envelope) && !expected ? 'deletion' : chooseDiscardMode(error)
-  queueMissedWrite(replicas, replica, entry, version, usedFallbacks, mode)
+  queueMissedWrite(servers, replica, entry, version, usedFallbacks, mode)
 }

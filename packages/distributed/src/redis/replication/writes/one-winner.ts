@@ -11,7 +11,7 @@ import { type CacheError, CacheQuorumError, CacheTimeoutError } from '@mtaio/exc
 import { outcomeOf } from '../../../store/outcome.js'
 import { isGap } from '../../format/envelope.js'
 import { unconfirmedError } from '../../operations/failures.js'
-import type { ReplicaSet } from '../../operations/replica-set.js'
+import type { ServerSet } from '../../operations/server-set.js'
 import type { OperationContext } from '../../per-server/operation-context.js'
 import type { RedisLookup } from '../../per-server/redis-lookup.js'
 import { isTransient, isWriteRefusal } from '../../transport/errors.js'
@@ -21,8 +21,8 @@ const ADVICE =
   "Nothing was changed. Retry when the servers have recovered, or use cache.with({ consistency: 'one' }) to fail over, at the risk of a second winner or lost increments"
 
 /** Whether the call must have one winner, and there are several servers that could each pick their own. */
-export function needsOneWinner(replicas: ReplicaSet, call: OperationContext): boolean {
-  return call.isExclusive === true && replicas.all.length > 1
+export function needsOneWinner(servers: ServerSet, call: OperationContext): boolean {
+  return call.isExclusive === true && servers.all.length > 1
 }
 
 /**
@@ -31,9 +31,9 @@ export function needsOneWinner(replicas: ReplicaSet, call: OperationContext): bo
  * @throws CacheConnectionError with the code `'UNCONFIRMED'` if the read found the trace of a value, and a replica that
  *   may hold it didn't respond, or if missed writes have yet to show whether the value is valid.
  */
-export function confirmMiss(replicas: ReplicaSet, name: string, found: RedisLookup): void {
-  const { owners } = replicas.routing.routeOf(name)
-  if (isUndecided(replicas.notes, found, owners))
+export function confirmMiss(servers: ServerSet, name: string, found: RedisLookup): void {
+  const { owners } = servers.routing.routeOf(name)
+  if (isUndecided(servers.notes, found, owners))
     throw unconfirmedError(`this key's replicas have yet to receive writes that they missed. ${ADVICE}`)
   const hasTrace = found.state === 'unvouched' || (found.record?.isTombstone && isGap(found.record.bytes))
   const silent = owners.find((owner) => found.responseFrom(owner) === undefined)
@@ -44,8 +44,8 @@ export function confirmMiss(replicas: ReplicaSet, name: string, found: RedisLook
  * Returns the error to report for a failed call. It's `UNCONFIRMED` if the call lacked a server that it needs for a
  * certain answer, and another one could have taken over.
  */
-export function explainFailure(replicas: ReplicaSet, name: string, error: unknown): unknown {
-  const { owners, all } = replicas.routing.routeOf(name)
+export function explainFailure(servers: ServerSet, name: string, error: unknown): unknown {
+  const { owners, all } = servers.routing.routeOf(name)
   const first = owners[0]!
   if (!isTransient(error) || outcomeOf(error) !== 'refused') return error
   const failure = error as CacheError & { readonly causes: ReadonlyMap<string, CacheError> }

@@ -9,15 +9,15 @@ import { DELETION, VERSION_AT } from '../../format/envelope.js'
 import { spaceAt } from '../../format/keys.js'
 import { Opcode } from '../../format/script-arguments.js'
 import { copyVersion, NO_VERSION, type Version } from '../../format/version.js'
-import { replicate } from '../../operations/writes/replicate.js'
-import type { Replica, WriteHandler } from '../../per-server/replica.js'
+import { writeRecord } from '../../operations/writes/write-record.js'
+import type { Server, WriteHandler } from '../../per-server/server.js'
 import { DONE, type WriteOutcome } from '../../per-server/write.js'
 import { STRAGGLER_WAIT } from '../missed-write-notes/note-publisher.js'
 
 const FIRST = at(1)
 
 /** Lets the test respond to a replica's writes in order. Background writes never arrive. */
-function scripted(replica: Replica) {
+function scripted(replica: Server) {
   const waiting: WriteHandler[] = []
   vi.spyOn(replica, 'write').mockImplementation((handler) => {
     if (!handler.isBackground) waiting.push(handler)
@@ -32,16 +32,16 @@ function scripted(replica: Replica) {
 }
 
 function beginRetry(faster = 'a') {
-  const { replicas } = new ScriptedNodes(['a', 'b'])
-  const a = scripted(replicas.byId('a')!)
-  const b = scripted(replicas.byId('b')!)
+  const { servers } = new ScriptedNodes(['a', 'b'])
+  const a = scripted(servers.byId('a')!)
+  const b = scripted(servers.byId('b')!)
   const space = spaceAt('c', '')
   const make = (version: Version) => ({
     ...storeOperation(space.keyOf('k'), entryWith(), version),
     expected: NO_VERSION,
   })
   const request = { kind: 'fill', space, name: 'k', version: FIRST, make, isNew: true } as const
-  const result = replicate(replicas, request, replicas.call())
+  const result = writeRecord(servers, request, servers.call())
   if (faster === 'a') a.answer(DONE)
   b.answer({ kind: 'older', version: at(2) })
   if (faster === 'b') a.answer(DONE)
@@ -77,16 +77,16 @@ it('a fill stops retrying if one replica reports an invalidation while the other
 })
 
 it("a fill waits half its timeout for a slow replica, then adds to that replica's retry queue", async () => {
-  const { replicas, clock } = new ScriptedNodes(['a', 'b'])
-  const slow = replicas.byId('b')!
-  const [a, b] = [scripted(replicas.byId('a')!), scripted(slow)]
+  const { servers, clock } = new ScriptedNodes(['a', 'b'])
+  const slow = servers.byId('b')!
+  const [a, b] = [scripted(servers.byId('a')!), scripted(slow)]
   const space = spaceAt('c', '')
   const make = (version: Version) => ({
     ...storeOperation(space.keyOf('k'), entryWith(), version),
     expected: NO_VERSION,
   })
-  const call = replicas.call()
-  const result = replicate(replicas, { kind: 'fill', space, name: 'k', version: FIRST, make, isNew: true }, call)
+  const call = servers.call()
+  const result = writeRecord(servers, { kind: 'fill', space, name: 'k', version: FIRST, make, isNew: true }, call)
   a.answer(DONE)
   b.waiting[0]!.onSlow!(slow)
   await clock.advance((call.deadline - clock.now()) / 2 - 1)
@@ -103,13 +103,13 @@ it.each([
 ])(
   "with awaitsFirstReplica, a quorum's wait for slow replica %i of three is prolonged: %s",
   async (index, isAwaited) => {
-    const { replicas, clock } = new ScriptedNodes(['a', 'b', 'c'], { replicationFactor: 3, readQuorum: 2 })
-    vi.spyOn(replicas.notePublisher, 'leave').mockReturnValue(undefined)
-    const owners = replicas.routing.routeOf('k').owners.map(scripted)
+    const { servers, clock } = new ScriptedNodes(['a', 'b', 'c'], { replicationFactor: 3, readQuorum: 2 })
+    vi.spyOn(servers.notePublisher, 'leave').mockReturnValue(undefined)
+    const owners = servers.routing.routeOf('k').owners.map(scripted)
     const space = spaceAt('c', '')
     const make = (version: Version) => storeOperation(space.keyOf('k'), DELETION, version)
     const request = { kind: 'change', space, name: 'k', version: FIRST, make, awaitsFirstReplica: true } as const
-    const result = replicate(replicas, request, replicas.call())
+    const result = writeRecord(servers, request, servers.call())
     for (const owner of owners) if (owner !== owners[index]) owner.answer(DONE)
     await clock.advance(2 * STRAGGLER_WAIT)
     await new Promise(setImmediate)
@@ -119,11 +119,11 @@ it.each([
 )
 
 it('a copy gets time for its replies even if its call has none left', () => {
-  const { replicas, clock } = new ScriptedNodes(['a', 'b'])
-  const { waiting } = scripted(replicas.byId('b')!)
+  const { servers, clock } = new ScriptedNodes(['a', 'b'])
+  const { waiting } = scripted(servers.byId('b')!)
   const space = spaceAt('c', '')
   const make = (version: Version) => storeOperation(space.keyOf('k'), entryWith(), version)
-  const call = { ...replicas.call(), deadline: clock.now() }
-  void replicate(replicas, { kind: 'copy', space, name: 'k', version: FIRST, make }, call)
+  const call = { ...servers.call(), deadline: clock.now() }
+  void writeRecord(servers, { kind: 'copy', space, name: 'k', version: FIRST, make }, call)
   expect(waiting[0]!.deadline).toBeGreaterThan(clock.now())
 })

@@ -42,7 +42,7 @@ import {
 import { WriteAttempt } from '../../operations/writes/write-attempt.js'
 import { isStrictMajority } from '../../per-server/quorums.js'
 import { buildGapWrite, buildHardDelete, buildTombstoneWrite } from '../../per-server/record-writes.js'
-import type { Replica } from '../../per-server/replica.js'
+import type { Server } from '../../per-server/server.js'
 import type { Write, WriteOutcome } from '../../per-server/write.js'
 import { coverLackingReplicas, queueFor, spreadPartialWrite } from './lacking-replicas.js'
 import { TicketCheck } from './ticket-check.js'
@@ -59,7 +59,7 @@ const ORDER_WAIT = 350
 const RESERVED_ROUND_TRIPS = 4
 
 export class QuorumWrite extends WriteAttempt {
-  readonly targets: WriteTargets = new WriteTargets(this.replicas, this.request, this.call.quorums)
+  readonly targets: WriteTargets = new WriteTargets(this.servers, this.request, this.call.quorums)
   /** The newer version that a replica reported after the others had formed the quorum. */
   #overtakenBy: Newer | undefined
   #state: 'open' | 'settled' | 'rejected' = 'open'
@@ -84,7 +84,7 @@ export class QuorumWrite extends WriteAttempt {
   }
 
   #send(): void {
-    this.replicas.notes.refresh()
+    this.servers.notes.refresh()
     const { stored, owners } = this.targets
     this.#sendUpTo(this.#startsWithOneReplica && stored.length === 0 ? 1 : owners.length)
     if (this.#needsTicketCheck && this.#isFirstReplicaBehind) this.#tickets.ask(this.targets.pending)
@@ -119,14 +119,14 @@ export class QuorumWrite extends WriteAttempt {
     if (replica !== undefined) this.#sendTo(replica)
   }
 
-  #sendTo(replica: Replica): void {
+  #sendTo(replica: Server): void {
     const isFallback = this.targets.fallbackServers.includes(replica)
-    replica.write(isFallback ? this.handlerOf(this.replicas.fallbackServers.prepare(replica, this.write)) : this)
+    replica.write(isFallback ? this.handlerOf(this.servers.fallbackServers.prepare(replica, this.write)) : this)
   }
 
   // Responses
 
-  onOutcome(replica: Replica, outcome: WriteOutcome): void {
+  onOutcome(replica: Server, outcome: WriteOutcome): void {
     const removal = this.removalOfEarlierFill(outcome)
     if (removal !== undefined) return this.#replaceEarlierFill(replica, removal)
     this.#onAnswer(replica)
@@ -135,7 +135,7 @@ export class QuorumWrite extends WriteAttempt {
     else this.#onConflict(replica, outcome)
   }
 
-  onWriteError(replica: Replica, error: CacheError, mayHaveRun: boolean): void {
+  onWriteError(replica: Server, error: CacheError, mayHaveRun: boolean): void {
     this.#onAnswer(replica)
     this.mayHaveRun ||= mayHaveRun
     // The replica may have stored the record despite the error.
@@ -146,19 +146,19 @@ export class QuorumWrite extends WriteAttempt {
     this.#waitRetryOrEnd()
   }
 
-  onSlow(replica: Replica): void {
+  onSlow(replica: Server): void {
     if (this.#state !== 'open') return
     this.targets.slow = [...this.targets.slow, replica]
     this.#passSlowReplica(replica)
     this.#waitRetryOrEnd()
   }
 
-  #onAnswer(replica: Replica): void {
+  #onAnswer(replica: Server): void {
     this.#cancelOrderWait?.()
     this.targets.onAnswer(replica)
   }
 
-  #onStored(replica: Replica): void {
+  #onStored(replica: Server): void {
     if (this.#state === 'rejected') return this.#rollBack(replica)
     const { targets } = this
     if (!targets.stored.includes(replica)) targets.stored.push(replica)
@@ -174,7 +174,7 @@ export class QuorumWrite extends WriteAttempt {
    */
   #onMissingRecord(): void {
     this.#missing++
-    if (this.#state === 'settled') startReadRepair(this.replicas, this.request.space, this.request.name)
+    if (this.#state === 'settled') startReadRepair(this.servers, this.request.space, this.request.name)
   }
 
   /**
@@ -190,8 +190,8 @@ export class QuorumWrite extends WriteAttempt {
    * for the replica that decides its order. Its result outranks a commit or an `expire`, so if it passed that
    * replica, read repair could spread it before it's rejected.
    */
-  #passSlowReplica(replica: Replica): void {
-    const { clock } = this.replicas.deps
+  #passSlowReplica(replica: Server): void {
+    const { clock } = this.servers.deps
     const { owners, stored } = this.targets
     const needsOrder = this.request.isOrdered && !isRemoval(this) && stored.length === 0
     const slowRoundTrip = Math.max(...owners.map((owner) => owner.slowAfter()))
@@ -203,7 +203,7 @@ export class QuorumWrite extends WriteAttempt {
 
   // Conflicts
 
-  #onConflict(replica: Replica, conflict: WriteOutcome): void {
+  #onConflict(replica: Server, conflict: WriteOutcome): void {
     if (this.#state === 'settled' && conflict.kind === 'newer') this.#overtakenBy = conflict
     if (this.#state !== 'open') return
     this.#state = 'rejected'
@@ -214,7 +214,7 @@ export class QuorumWrite extends WriteAttempt {
   }
 
   /** A pending replica gets its rollback when it responds. */
-  #rollBackAllBut(replica: Replica): void {
+  #rollBackAllBut(replica: Server): void {
     const { asked, order, pending } = this.targets
     // After a retry, any target may have stored the value, so all of them need the rollback.
     const reached = this.#startsWithOneReplica && this.retries === 0 ? asked : order
@@ -222,7 +222,7 @@ export class QuorumWrite extends WriteAttempt {
   }
 
   /** If this attempt is a fill, rolls back its value on a replica, because another replica rejected it. */
-  #rollBack(replica: Replica): void {
+  #rollBack(replica: Server): void {
     const { request, version } = this
     if (request.kind !== 'fill') return
     const { key } = this.write
@@ -239,7 +239,7 @@ export class QuorumWrite extends WriteAttempt {
   }
 
   /** Removes an earlier attempt's record, and sends this attempt again. The replica stays pending meanwhile. */
-  #replaceEarlierFill(replica: Replica, removal: Write): void {
+  #replaceEarlierFill(replica: Server, removal: Write): void {
     replica.write({
       ...this.handlerOf(removal),
       onOutcome: () => {
@@ -261,7 +261,7 @@ export class QuorumWrite extends WriteAttempt {
       if (hasSloppyQuorum && !targets.isWorthWaiting) this.#settle()
       return
     }
-    const pause = pauseBeforeRetry(this.replicas, targets.errors, this.call, this.retries++, hasSloppyQuorum)
+    const pause = pauseBeforeRetry(this.servers, targets.errors, this.call, this.retries++, hasSloppyQuorum)
     if (pause !== undefined) {
       targets.errors = NO_ERRORS
       void pause.then(() => this.#state === 'open' && this.start())
@@ -274,7 +274,7 @@ export class QuorumWrite extends WriteAttempt {
    * half is reserved for recording on the other servers that it missed the write.
    */
   #limitWait(): void {
-    const { clock, isVisitor } = this.replicas.deps
+    const { clock, isVisitor } = this.servers.deps
     const { slow, errors } = this.targets
     const left = this.deadline - clock.now()
     if (isVisitor || (slow.length === 0 && errors.size === 0 && left > SHORT_CALL)) return
@@ -286,7 +286,7 @@ export class QuorumWrite extends WriteAttempt {
     const { stored, required, errors } = this.targets
     this.#state = 'settled'
     const text = `${stored.length} of ${required} nodes have stored a write; it may take effect on all of them later`
-    this.fail(quorumError(this.replicas, text, required, stored.length, errors), stored.length)
+    this.fail(quorumError(this.servers, text, required, stored.length, errors), stored.length)
     if (stored.length > 0 && !this.#hasRenewedNothing) spreadPartialWrite(this)
   }
 
@@ -312,8 +312,8 @@ export class QuorumWrite extends WriteAttempt {
     else if (errors.size === 0) this.#endAsStored()
     else {
       // The next renewal can succeed on the replicas that responded, once they have a copy.
-      startReadRepair(this.replicas, this.request.space, this.request.name)
-      this.job.reject(allServersFailedError(this.replicas, errors))
+      startReadRepair(this.servers, this.request.space, this.request.name)
+      this.job.reject(allServersFailedError(this.servers, errors))
     }
   }
 
@@ -345,17 +345,17 @@ export class QuorumWrite extends WriteAttempt {
 
   get #isFirstReplicaBehind(): boolean {
     const first = this.targets.owners[0]!
-    return !first.isUp || this.replicas.notes.names(first)
+    return !first.isUp || this.servers.notes.names(first)
   }
 
   get #tickets(): TicketCheck {
-    this.#ticketCheck ??= new TicketCheck(this.replicas, this.request.space, this.request.name, this.deadline)
+    this.#ticketCheck ??= new TicketCheck(this.servers, this.request.space, this.request.name, this.deadline)
     return this.#ticketCheck
   }
 
   /** Ends the write, or repeats it if a forced load has a higher ticket. */
   async #passTicket(): Promise<void> {
-    const { time } = this.replicas
+    const { time } = this.servers
     const ticket = await this.#tickets.highestOn(this.targets.stored)
     if (compareVersions(ticket, this.version) < 0) return this.#endAsStored()
     time.observe(ticket)

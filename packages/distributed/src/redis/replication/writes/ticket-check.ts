@@ -12,15 +12,15 @@
 import { hasVersion, VERSION_AT } from '../../format/envelope.js'
 import type { KeySpace } from '../../format/keys.js'
 import { copyVersion, NO_VERSION, newest, type Version } from '../../format/version.js'
-import type { ReplicaSet } from '../../operations/replica-set.js'
-import type { Replica } from '../../per-server/replica.js'
+import type { ServerSet } from '../../operations/server-set.js'
+import type { Server } from '../../per-server/server.js'
 
 export class TicketCheck {
   readonly #key: string
-  readonly #tickets = new Map<Replica, Promise<Version>>()
+  readonly #tickets = new Map<Server, Promise<Version>>()
 
   constructor(
-    private readonly replicas: ReplicaSet,
+    private readonly servers: ServerSet,
     space: KeySpace,
     name: string,
     private readonly deadline: number,
@@ -29,14 +29,14 @@ export class TicketCheck {
   }
 
   /** Starts reading the ticket. If that happens along with the write, the check adds no round trip. */
-  ask(servers: readonly Replica[]): void {
+  ask(servers: readonly Server[]): void {
     for (const server of servers) if (!this.#tickets.has(server)) this.#tickets.set(server, this.#read(server))
   }
 
   /** Returns the highest ticket on these servers. It waits for half of the time left, and skips those that fail. */
-  async highestOn(servers: readonly Replica[]): Promise<Version> {
+  async highestOn(servers: readonly Server[]): Promise<Version> {
     this.ask(servers)
-    const { timers, deps } = this.replicas
+    const { timers, deps } = this.servers
     const until = (deps.clock.now() + this.deadline) / 2
     const tickets = await Promise.all(
       servers.map((server) => timers.until(until, this.#tickets.get(server)!, NO_VERSION)),
@@ -44,7 +44,7 @@ export class TicketCheck {
     return tickets.reduce((a, b) => newest(a, b)!, NO_VERSION)
   }
 
-  async #read(server: Replica): Promise<Version> {
+  async #read(server: Server): Promise<Version> {
     const { reply } = await server.request(['MGET', this.#key], { deadline: this.deadline })
     const [bytes] = Array.isArray(reply) ? reply : []
     return bytes instanceof Uint8Array && hasVersion(bytes) ? copyVersion(bytes, VERSION_AT) : NO_VERSION

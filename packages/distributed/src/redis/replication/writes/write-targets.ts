@@ -1,43 +1,43 @@
 /** Tracks which servers one attempt of a quorum write goes to, and how each has responded. It sends nothing. */
 import type { CacheError } from '@mtaio/exceptions'
-import type { ReplicaSet } from '../../operations/replica-set.js'
 import type { Route } from '../../operations/routing.js'
+import type { ServerSet } from '../../operations/server-set.js'
 import type { WriteRequest } from '../../operations/writes/write-request.js'
 import type { Quorums } from '../../per-server/quorums.js'
-import { preferUp, type Replica } from '../../per-server/replica.js'
+import { preferUp, type Server } from '../../per-server/server.js'
 
-const NO_SERVERS: readonly Replica[] = []
-const NO_ANSWERS: ReadonlyMap<Replica, Promise<void>> = new Map()
+const NO_SERVERS: readonly Server[] = []
+const NO_ANSWERS: ReadonlyMap<Server, Promise<void>> = new Map()
 export const NO_ERRORS: ReadonlyMap<string, CacheError> = new Map()
 
 export class WriteTargets {
   /** The key's replicas, or all servers for an invalidation. */
-  readonly owners: readonly Replica[]
+  readonly owners: readonly Server[]
   /** The key's route, set only if it includes fallback servers in addition to the replicas. */
   readonly route: Route | undefined
   /** How many servers form the quorum. */
   readonly needed: number
   /** How many servers satisfy a sloppy quorum. With replication, they include a replica of every affected key. */
   readonly #fewest: number
-  readonly pending: Replica[] = []
-  readonly stored: Replica[] = []
+  readonly pending: Server[] = []
+  readonly stored: Server[] = []
   slow = NO_SERVERS
   /** The errors since the last retry, by server ID. */
   errors = NO_ERRORS
   /** The servers to send the write to, in order. */
-  order: readonly Replica[]
+  order: readonly Server[]
   /** The fallback servers in `order`. */
   fallbackServers = NO_SERVERS
   #next = 0
   /** The callbacks that resolve the promises of `answersOf`. */
-  #awaited: Map<Replica, () => void> | undefined
+  #awaited: Map<Server, () => void> | undefined
 
   constructor(
-    private readonly replicas: ReplicaSet,
+    private readonly servers: ServerSet,
     { isForAllServers, name, coordinator }: WriteRequest,
     private readonly quorums: Quorums,
   ) {
-    const { all, routing } = replicas
+    const { all, routing } = servers
     const { read, write, replicationFactor } = quorums
     const route = isForAllServers ? undefined : routing.routeOf(name)
     this.owners = route?.owners ?? all
@@ -66,12 +66,12 @@ export class WriteTargets {
   }
 
   /** The replicas that haven't stored the record. */
-  get lacking(): Replica[] {
+  get lacking(): Server[] {
     return this.owners.filter((owner) => !this.stored.includes(owner))
   }
 
   /** The servers that have had their turn since the last `rewind`. */
-  get asked(): Replica[] {
+  get asked(): Server[] {
     return this.order.slice(0, this.#next)
   }
 
@@ -90,7 +90,7 @@ export class WriteTargets {
   }
 
   /** Returns the server whose turn is next. */
-  peek(): Replica | undefined {
+  peek(): Server | undefined {
     if (this.route !== undefined && this.fallbackServers.length === 0 && this.stored.length === 0)
       this.#addFallbackServers(this.route)
     while (this.stored.includes(this.order[this.#next]!)) this.#next++
@@ -98,7 +98,7 @@ export class WriteTargets {
   }
 
   /** Like `peek`, but also marks the server as pending. */
-  take(): Replica | undefined {
+  take(): Server | undefined {
     const replica = this.peek()
     if (replica === undefined) return undefined
     this.#next++
@@ -108,17 +108,17 @@ export class WriteTargets {
 
   /** If the key's only replica is down, the fallback servers come next (sloppy quorum). */
   #addFallbackServers(route: Route): void {
-    this.fallbackServers = this.replicas.routing.fallbacksOf(route, this.quorums)
+    this.fallbackServers = this.servers.routing.fallbacksOf(route, this.quorums)
     if (this.fallbackServers.length === 0) return
     this.order = [...this.asked, ...preferUp([...this.fallbackServers, ...this.order.slice(this.#next)])]
   }
 
   /** Returns a promise for each of these pending servers, which resolves when it has responded or failed. */
-  answersOf(servers: readonly Replica[]): ReadonlyMap<Replica, Promise<void>> {
+  answersOf(servers: readonly Server[]): ReadonlyMap<Server, Promise<void>> {
     return servers.length === 0 ? NO_ANSWERS : new Map(servers.map((server) => [server, this.#answerOf(server)]))
   }
 
-  #answerOf(replica: Replica): Promise<void> {
+  #answerOf(replica: Server): Promise<void> {
     return new Promise((resolve) => {
       this.#awaited ??= new Map()
       this.#awaited.set(replica, resolve)
@@ -129,7 +129,7 @@ export class WriteTargets {
    * Marks a server as no longer pending, and wakes any code that's waiting for its response. That code resumes in a
    * later microtask, so the caller still has time to queue a failed write for retry.
    */
-  onAnswer(replica: Replica): void {
+  onAnswer(replica: Server): void {
     this.pending.splice(this.pending.indexOf(replica), 1)
     this.#awaited?.get(replica)?.()
   }

@@ -25,7 +25,7 @@ const POLL_EVERY = 100
 
 export async function convertMovedData(settings: MoveSettings): Promise<MoveProgress> {
   const move = new Move(settings)
-  const { timers, deps } = move.replicas
+  const { timers, deps } = move.servers
   const guard = new EvictionGuard(move, settings.mayEvict)
   await guard.announceOriginals()
   while ((await storedLayout(move)) !== move.to.kind) {

@@ -61,7 +61,7 @@ async function tagCopiesAmong(move: Move, keys: readonly string[]): Promise<Copi
 
 /** Resolves to whether each name now holds the copy's stamp. */
 async function store(move: Move, copies: Copies): Promise<boolean> {
-  const now = move.replicas.time.now()
+  const now = move.servers.time.now()
   const replies = await move.write(copies.map(([key, marker]) => creationOf(key, marker, now)))
   const taken = copies.filter((_, i) => replies[i] === null)
   const existing = await move.readMarkers(taken.map(([key]) => key))

@@ -15,27 +15,27 @@ export class EvictionGuard {
     private readonly move: Move,
     private readonly mayEvict: boolean | undefined,
   ) {
-    this.#memory = new MemoryWatch(move.replicas)
+    this.#memory = new MemoryWatch(move.servers)
   }
 
   /** Tells other clients, such as a worker that never opens the sessions, not to evict this client's originals. */
   async announceOriginals(): Promise<void> {
     const { move } = this
-    if (this.mayEvict !== undefined || !move.replicas.hasOpenedOriginals) return
+    if (this.mayEvict !== undefined || !move.servers.hasOpenedOriginals) return
     await move.request(['SET', originalsNoteKeyOf(move.cache.root), '', 'PX', String(FORMAT_TTL)])
   }
 
   /** @throws CacheConfigError if the server is about to evict keys, and must not. */
   async check(): Promise<void> {
-    const { server, replicas } = this.move
+    const { server, servers } = this.move
     const mayEvict = this.mayEvict ?? !(await this.#hasOriginals())
-    if (!mayEvict) await this.#memory.check(server, replicas.backgroundCall())
+    if (!mayEvict) await this.#memory.check(server, servers.backgroundCall())
   }
 
   async #hasOriginals(): Promise<boolean> {
     const { move } = this
     return (
-      move.replicas.hasOpenedOriginals || (await move.request(['GET', originalsNoteKeyOf(move.cache.root)])) !== null
+      move.servers.hasOpenedOriginals || (await move.request(['GET', originalsNoteKeyOf(move.cache.root)])) !== null
     )
   }
 }

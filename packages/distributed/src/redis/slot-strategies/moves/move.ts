@@ -15,11 +15,11 @@ import {
   spaceAt,
 } from '../../format/keys.js'
 import { decodeMarker, decodeMarkers, type Marker } from '../../format/marker.js'
-import type { ReplicaSet } from '../../operations/replica-set.js'
 import { MAX_SCAN_COUNT, readAll, scanServer, sendWithRetry } from '../../operations/scans/scan.js'
+import type { ServerSet } from '../../operations/server-set.js'
 import type { KeyLayout } from '../../per-server/key-layout.js'
 import type { OperationContext } from '../../per-server/operation-context.js'
-import type { Replica } from '../../per-server/replica.js'
+import type { Server } from '../../per-server/server.js'
 import type { MoveOptions } from '../../per-server/slot-strategy.js'
 import type { Command, Reply } from '../../transport/protocol/reply.js'
 
@@ -30,8 +30,8 @@ const RENEW_EVERY = 1000
 const KEYS_PER_STEP = 500
 
 export interface MoveSettings extends MoveOptions {
-  readonly replicas: ReplicaSet
-  readonly server: Replica
+  readonly servers: ServerSet
+  readonly server: Server
   /** The layout that the server doesn't use. */
   readonly from: KeyLayout
   readonly to: KeyLayout
@@ -43,8 +43,8 @@ export interface EntryKey {
 }
 
 export class Move {
-  readonly replicas: ReplicaSet
-  readonly server: Replica
+  readonly servers: ServerSet
+  readonly server: Server
   readonly from: KeyLayout
   readonly to: KeyLayout
   /** The root namespace. */
@@ -54,24 +54,24 @@ export class Move {
   /** When the latest command that took or renewed the lease was sent, in ms on the monotonic clock. */
   #leasedAt = Number.NEGATIVE_INFINITY
 
-  constructor({ replicas, server, from, to, onStep }: MoveSettings) {
-    this.replicas = replicas
+  constructor({ servers, server, from, to, onStep }: MoveSettings) {
+    this.servers = servers
     this.server = server
     this.from = from
     this.to = to
-    this.cache = new KeySpace(replicas.deps.root)
+    this.cache = new KeySpace(servers.deps.root)
     this.#onStep = onStep
   }
 
   /** Resolves to false if another client holds the lease. */
   takeLease(): Promise<boolean> {
     this.#beginStep()
-    return this.#lease('NX', this.replicas.backgroundCall())
+    return this.#lease('NX', this.servers.backgroundCall())
   }
 
   /** Never rejects, because the lease also expires. */
   async releaseLease(): Promise<void> {
-    if (this.replicas.deps.clock.now() >= this.#leasedAt + LEASE) return
+    if (this.servers.deps.clock.now() >= this.#leasedAt + LEASE) return
     await this.server.request(['DEL', moverKeyOf(this.cache.root)], this.#withinLease())
   }
 
@@ -82,15 +82,15 @@ export class Move {
    */
   async nextStep(): Promise<OperationContext> {
     this.#beginStep()
-    const age = this.replicas.deps.clock.now() - this.#leasedAt
+    const age = this.servers.deps.clock.now() - this.#leasedAt
     if (age >= LEASE) throw this.server.catchingUp('was not converted, because this process stalled')
     const isHeld = age < RENEW_EVERY || (await this.#lease('XX', this.#withinLease()))
     if (!isHeld) throw this.server.catchingUp("has lost the conversion's lease, which a full server may evict")
     return this.#withinLease()
   }
 
-  request(command: Command, call = this.replicas.backgroundCall()): Promise<Reply> {
-    return sendWithRetry(this.replicas, this.server, command, call, (reply) => reply)
+  request(command: Command, call = this.servers.backgroundCall()): Promise<Reply> {
+    return sendWithRetry(this.servers, this.server, command, call, (reply) => reply)
   }
 
   /** Sends commands that change the server, and returns their replies. */
@@ -100,7 +100,7 @@ export class Move {
   }
 
   read(keys: readonly string[]): Promise<Map<string, Uint8Array | null>> {
-    return readAll(this.replicas, this.server, [...new Set(keys)], this.replicas.backgroundCall())
+    return readAll(this.servers, this.server, [...new Set(keys)], this.servers.backgroundCall())
   }
 
   async readMarkers(keys: readonly string[]): Promise<Map<string, Marker | null>> {
@@ -117,8 +117,8 @@ export class Move {
 
   /** Yields the matching keys, a step at a time. */
   async *scan(pattern: string): AsyncGenerator<readonly string[]> {
-    const { replicas, server } = this
-    for await (const keys of scanServer(replicas, server, pattern, () => replicas.backgroundCall(), MAX_SCAN_COUNT)) {
+    const { servers, server } = this
+    for await (const keys of scanServer(servers, server, pattern, () => servers.backgroundCall(), MAX_SCAN_COUNT)) {
       for (let at = 0; at === 0 || at < keys.length; at += KEYS_PER_STEP) {
         await this.nextStep()
         yield keys.slice(at, at + KEYS_PER_STEP)
@@ -140,18 +140,18 @@ export class Move {
   }
 
   #beginStep(): void {
-    if (this.replicas.isClosed) throw new CacheClosedError('the cache was closed while it was converting moved data')
+    if (this.servers.isClosed) throw new CacheClosedError('the cache was closed while it was converting moved data')
     this.#onStep?.(this.counts)
   }
 
   async #lease(condition: 'NX' | 'XX', call: OperationContext): Promise<boolean> {
-    const sentAt = this.replicas.deps.clock.now()
+    const sentAt = this.servers.deps.clock.now()
     const reply = await this.request(['SET', moverKeyOf(this.cache.root), '', 'PX', String(LEASE), condition], call)
     this.#leasedAt = reply === null ? Number.NEGATIVE_INFINITY : sentAt
     return reply !== null
   }
 
   #withinLease(): OperationContext {
-    return { ...this.replicas.backgroundCall(), deadline: this.#leasedAt + LEASE }
+    return { ...this.servers.backgroundCall(), deadline: this.#leasedAt + LEASE }
   }
 }

@@ -19,7 +19,7 @@ interface Entry extends EntryKey {
 
 export async function restampEntries(move: Move, guard: EvictionGuard): Promise<void> {
   for await (const keys of move.scan(move.cache.patternBelow)) {
-    for (const slice of await splitForCopying(move.replicas, move.entriesAmong(keys), move.server)) {
+    for (const slice of await splitForCopying(move.servers, move.entriesAmong(keys), move.server)) {
       const entries = await validAmong(move, await readEntries(move, slice))
       await guard.check()
       const call = await move.nextStep()
@@ -47,7 +47,7 @@ function recordIn(bytes: Uint8Array | null | undefined, key: string): StoredReco
 
 /** Leaves out entries that `expireByTag` has made stale, because their new markers wouldn't show that. */
 async function validAmong(move: Move, entries: readonly Entry[]): Promise<Entry[]> {
-  const { from, cache, replicas } = move
+  const { from, cache, servers } = move
   const tagMarkersOf = ({ space, record }: Entry): readonly string[] => from.tagMarkersOf(space, record.tags)
   const keysToRead = entries.map((entry) => [...from.keysToRead(entry.space, entry.key), ...tagMarkersOf(entry)])
   const found = await move.read(keysToRead.flat())
@@ -57,23 +57,23 @@ async function validAmong(move: Move, entries: readonly Entry[]): Promise<Entry[
     const markers = decodeMarkers(cache.root, keysToRead[i]!, values)
     const response = { record: record.bytes, marker: (name: string) => markers.get(name) }
     const stamping = [...from.spaceMarkersOf(space, key), ...tagMarkersOf(entry)]
-    const { state, by } = classifyRecord(key, record, stamping, [response], replicas.time.now())
+    const { state, by } = classifyRecord(key, record, stamping, [response], servers.time.now())
     return state === 'live' || (state === 'stale' && by === undefined)
   })
 }
 
 function restamp(move: Move, { key, space, record }: Entry, call: OperationContext): Promise<void> {
-  const { replicas, server, to } = move
+  const { servers, server, to } = move
   const write = {
     action: Opcode.store,
     key,
     envelope: record.bytes,
-    ttl: ttlOf(record, replicas.time.now()),
+    ttl: ttlOf(record, servers.time.now()),
     markers: to.markersOf(space, key, record.tags),
     expected: record.version,
     flags: Flag.RESTAMPS | Flag.NEEDS_RECORD | Flag.KEEPS_OLDER,
   }
-  return tryServersInOrder(replicas, [server], call, async () => {
+  return tryServersInOrder(servers, [server], call, async () => {
     const outcome = await server.apply(write, call.deadline)
     if ('error' in outcome) return outcome.error
     if (outcome.kind === 'done') move.counts.converted++

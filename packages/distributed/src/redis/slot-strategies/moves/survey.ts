@@ -9,7 +9,7 @@ import { changedAt, type Marker } from '../../format/marker.js'
 import { decodeScans } from '../../format/scan-log.js'
 import { type Instant, instantOf, timeOf, versionAt } from '../../format/version.js'
 import { belongsToAnotherCache, readHeaderDirectly } from '../../operations/scans/scanned-keys.js'
-import { MAX_LEAD } from '../../per-server/clock/cluster-clock.js'
+import { MAX_LEAD } from '../../per-server/clock/shared-clock.js'
 import type { Move } from './move.js'
 
 /**
@@ -67,7 +67,7 @@ async function findOutdated(move: Move, use: SlottedUse): Promise<Layout | undef
   if (await hasScannedSince(move, singleUse)) return 'single'
   if (use.last > singleUse) {
     // While a client's first check is slow, its writes go ahead. They must not cost the cache its entries.
-    const isHarmless = !use.hasRemovals && use.first > move.replicas.time.now() - BRIEF_USE
+    const isHarmless = !use.hasRemovals && use.first > move.servers.time.now() - BRIEF_USE
     return isHarmless ? undefined : 'single'
   }
   // Most writes leave no time in the slotted markers, so make sure before deleting those that a cluster may be using.
@@ -83,7 +83,7 @@ async function hasScannedSince(move: Move, time: number): Promise<boolean> {
 
 async function hasEntryAfter(move: Move, instant: Instant): Promise<boolean> {
   for await (const keys of move.scan(move.cache.patternBelow)) {
-    const call = move.replicas.backgroundCall()
+    const call = move.servers.backgroundCall()
     const verdicts = move.entriesAmong(keys).map(async ({ key, space }) => {
       const header = await readHeaderDirectly(move.server, key, call)
       if (header?.[0] !== FORMAT || isTombstone(header) || belongsToAnotherCache(space, key, header)) return false

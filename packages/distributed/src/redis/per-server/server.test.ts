@@ -8,47 +8,47 @@ import type { Fetch } from './commands/fetch.js'
 
 function setUp(isSlotted = false) {
   const nodes = new ScriptedNodes(['n1:1'], { isSlotted })
-  return { nodes, sent: nodes.sent, replica: nodes.replicas.all[0]! }
+  return { nodes, sent: nodes.sent, server: nodes.servers.all[0]! }
 }
 
 it('keeps the in-flight command count correct after a malformed reply', () => {
-  const { replica, sent } = setUp()
+  const { server, sent } = setUp()
   const refuse = () => {
     throw new TypeError('no reply to this command')
   }
-  replica.send(['MGET', 'a'], { deadline: 1000 }, { onReply: refuse, onError: () => undefined })
-  void replica.request(['PING'], { deadline: 1000 })
+  server.send(['MGET', 'a'], { deadline: 1000 }, { onReply: refuse, onError: () => undefined })
+  void server.request(['PING'], { deadline: 1000 })
   // Like the transport, report an error when a handler rejects a reply.
   expect(() => sent[0]!.onReply('PONG')).toThrow(TypeError)
   sent[0]!.onError(new CacheConnectionError('damaged'), true)
-  expect(replica.inFlight).toBe(1)
+  expect(server.inFlight).toBe(1)
 })
 
 it('handles each reply without a linear-time operation on the list of pending commands', async () => {
-  const { replica, sent } = setUp()
-  const replies = Array.from({ length: 1000 }, () => replica.request(['PING'], { deadline: 1000 }))
+  const { server, sent } = setUp()
+  const replies = Array.from({ length: 1000 }, () => server.request(['PING'], { deadline: 1000 }))
   const spies = (['indexOf', 'splice', 'shift'] as const).map((name) => vi.spyOn(Array.prototype, name))
   for (const { onReply } of sent) onReply('PONG')
   const calls = spies.map((spy) => spy.mock.calls.length)
   for (const spy of spies) spy.mockRestore()
   await Promise.all(replies)
-  expect([calls, replica.inFlight]).toEqual([[0, 0, 0], 0])
+  expect([calls, server.inFlight]).toEqual([[0, 0, 0], 0])
 })
 
 it('batches sets and deletes from the same tick into one command', async () => {
-  const { nodes, replica } = setUp()
+  const { nodes, server } = setUp()
   const keys = Array.from({ length: 10 }, (_, i) => `k${i}`)
   for (const [i, key] of keys.entries())
-    void replica.store(() => storeOperation(key, i % 2 ? DELETION : entryWith(), at(i)))
+    void server.store(() => storeOperation(key, i % 2 ? DELETION : entryWith(), at(i)))
   const scripts = await nodes.take('EVALSHA')
   expect(scripts.map(({ command }) => command.slice(3, 13))).toEqual([keys])
 })
 
 it('sends the first 32 reads to an idle server immediately, and the rest in one batch', async () => {
-  const { nodes, replica } = setUp()
+  const { nodes, server } = setUp()
   const keys = Array.from({ length: 100 }, (_, i) => `k${i}`)
   const fetch = { headerBytes: 0, markerKeys: ['marker'], moreKeys: [], deadline: 1000 } as unknown as Fetch
-  for (const key of keys) replica.read({ ...fetch, key })
+  for (const key of keys) server.read({ ...fetch, key })
   expect(nodes.earlyWrites).toEqual([1])
   expect((await nodes.take('MGET')).map(({ command }) => command)).toEqual([
     ['MGET', 'marker', ...keys.slice(0, 32)],
@@ -57,24 +57,24 @@ it('sends the first 32 reads to an idle server immediately, and the rest in one 
 })
 
 it('sends the first 32 writes to an idle server immediately, and the rest in one batch', async () => {
-  const { nodes, replica } = setUp()
+  const { nodes, server } = setUp()
   const keys = Array.from({ length: 100 }, (_, i) => `k${i}`)
-  for (const [i, key] of keys.entries()) void replica.store(() => storeOperation(key, entryWith(), at(i)))
+  for (const [i, key] of keys.entries()) void server.store(() => storeOperation(key, entryWith(), at(i)))
   expect(nodes.earlyWrites).toHaveLength(1)
   const batches = (await nodes.take('EVALSHA')).map(({ command }) => command.slice(3, 3 + Number(command[2])))
   expect(batches).toEqual([keys.slice(0, 32), keys.slice(32)])
 })
 
 it("marks a Redis Cluster as down when PINGs time out, but not when only one key's commands do", () => {
-  const { nodes, replica, sent } = setUp(true)
+  const { nodes, server, sent } = setUp(true)
   const isUpAfterTimeouts = (...command: string[]) => {
     for (let i = 0; i < 10; i++) {
-      void replica.request(command, { deadline: nodes.clock.now() + 1000 })
+      void server.request(command, { deadline: nodes.clock.now() + 1000 })
       const request = sent.pop()!
       nodes.clock.advance(1000)
       request.onError(new CacheTimeoutError('no answer'), true)
     }
-    return replica.isUp
+    return server.isUp
   }
   expect([isUpAfterTimeouts('GET', 'key'), isUpAfterTimeouts('PING')]).toEqual([true, false])
 })
@@ -89,23 +89,23 @@ it.each([
 ])(
   "a server's isUp is $isUp after repeated $timeout ms timeouts if its latency is $roundTrip ms",
   ({ roundTrip, timeout, isUp }) => {
-    const { nodes, replica, sent } = setUp()
-    replica.latency.record(roundTrip)
+    const { nodes, server, sent } = setUp()
+    server.latency.record(roundTrip)
     for (let i = 0; i < 10; i++) {
-      void replica.request(['GET', 'key'], { deadline: nodes.clock.now() + timeout })
+      void server.request(['GET', 'key'], { deadline: nodes.clock.now() + timeout })
       const request = sent.pop()!
       nodes.clock.advance(timeout)
       request.onError(new CacheTimeoutError('no answer'), true)
     }
-    expect(replica.isUp).toBe(isUp)
+    expect(server.isUp).toBe(isUp)
   },
 )
 
 it('backs off when queued writes are rejected, but retries immediately when a read needs them', async () => {
-  const { nodes, replica } = setUp()
-  replica.deps.time.measured('n1:1', 1000, 0)
+  const { nodes, server } = setUp()
+  server.deps.time.measured('n1:1', 1000, 0)
   const send = vi.fn(async () => new CacheConnectionError('ERR internal error', { code: 'ERR' }))
-  for (let i = 0; i < 100; i++) replica.retryQueue.add({ id: `k${i}`, send })
+  for (let i = 0; i < 100; i++) server.retryQueue.add({ id: `k${i}`, send })
   const attemptsIn = async (seconds: number) => {
     send.mockClear()
     for (let i = 0; i < seconds; i++) {
@@ -119,17 +119,17 @@ it('backs off when queued writes are rejected, but retries immediately when a re
   await attemptsIn(300)
   expect(await attemptsIn(92)).toBe(4)
   // The last rejection may be half a minute old, so the read waits for a new attempt.
-  expect(replica.refusalOf('k0', [])?.code).toBe('CATCHING_UP')
+  expect(server.refusalOf('k0', [])?.code).toBe('CATCHING_UP')
   await new Promise(setImmediate)
-  expect(replica.refusalOf('k0', [])?.code).toBe('ERR')
+  expect(server.refusalOf('k0', [])?.code).toBe('ERR')
   expect([send.mock.calls.length, await attemptsIn(1)]).toEqual([5, 1])
 })
 
 it("waits for the server's time before delivering writes queued before the first connection", async () => {
-  const { nodes, replica } = setUp()
+  const { nodes, server } = setUp()
   const sentAt: number[] = []
-  replica.retryQueue.add({ id: 'k', send: async () => void sentAt.push(replica.deps.time.now()) })
-  replica.retryQueue.deliver()
+  server.retryQueue.add({ id: 'k', send: async () => void sentAt.push(server.deps.time.now()) })
+  server.retryQueue.deliver()
   for (let round = 0; round < 2; round++) for (const { onReply } of await nodes.take('TIME')) onReply(['1000', '0'])
   await nodes.take('TIME')
   expect(sentAt).toEqual([1_000_000])
@@ -139,13 +139,13 @@ it.each([
   { title: "dates queued writes by this machine's clock if TIME is rejected", isLogin: false },
   { title: "holds queued writes until it knows the server's time if the login is rejected", isLogin: true },
 ])('$title with a generic ERR', async ({ isLogin }) => {
-  const { nodes, replica } = setUp()
+  const { nodes, server } = setUp()
   const error = new CacheConnectionError('internal error', { code: 'ERR' })
   const send = vi.fn(async () => undefined)
-  replica.retryQueue.add({ id: 'key', send })
-  const delivery = replica.retryQueue.flush()
+  server.retryQueue.add({ id: 'key', send })
+  const delivery = server.retryQueue.flush()
   const [time] = await nodes.take('TIME')
   time!.onError(isLogin ? markSetupError(error) : error, false)
   await delivery
-  expect([send.mock.calls.length, replica.retryQueue.size]).toEqual(isLogin ? [0, 1] : [1, 0])
+  expect([send.mock.calls.length, server.retryQueue.size]).toEqual(isLogin ? [0, 1] : [1, 0])
 })

@@ -1,5 +1,5 @@
 /**
- * One server that holds records. `Replica` batches its reads and writes, and rejects reads that could return stale
+ * One server that holds records. `Server` batches its reads and writes, and rejects reads that could return stale
  * data. That's the case until a new connection has been checked for a server restart, and while this client's retry
  * queue holds a write that affects the read.
  */
@@ -17,7 +17,7 @@ import { RecordSizes } from './commands/record-sizes.js'
 import type { Quorums } from './quorums.js'
 import { RecentRemovals } from './recent-removals.js'
 import { RefusedRemovals } from './refused-removals.js'
-import { RemoteServer, type ServerDependencies } from './remote-server.js'
+import { RemoteServer, type RemoteServerDependencies } from './remote-server.js'
 import { RestartCheck } from './restart-check.js'
 import type { SlotStrategy, SlotStrategyChoice } from './slot-strategy.js'
 import type { Applied, ApplyOptions, Failure, Write, WriteOutcome } from './write.js'
@@ -27,15 +27,15 @@ export interface WriteHandler {
   readonly write: Write
   readonly deadline: number
   readonly isBackground?: boolean
-  onOutcome(replica: Replica, outcome: WriteOutcome): void
-  onWriteError(replica: Replica, error: CacheError, mayHaveRun: boolean): void
+  onOutcome(server: Server, outcome: WriteOutcome): void
+  onWriteError(server: Server, error: CacheError, mayHaveRun: boolean): void
   /** Called when the server is unusually slow or has just been marked down. A response may still arrive. */
-  onSlow(replica: Replica): void
+  onSlow(server: Server): void
 }
 
-export interface ReplicaDependencies extends ServerDependencies {
+export interface ServerDependencies extends RemoteServerDependencies {
   /** Returns a promise if the server's queued writes have to wait. If it resolves to an error, they're retried later. */
-  readonly beforeDelivery: (server: Replica) => Promise<CacheError | undefined> | undefined
+  readonly beforeDelivery: (server: Server) => Promise<CacheError | undefined> | undefined
   readonly formatCheck: {
     readonly isClear: boolean
     readonly refusal: CacheError | undefined
@@ -48,7 +48,7 @@ export interface ReplicaDependencies extends ServerDependencies {
 /** The time for one step of background work, in ms. */
 export const BACKGROUND_TIMEOUT = 5000
 
-export class Replica extends RemoteServer {
+export class Server extends RemoteServer {
   readonly restartCheck: RestartCheck
   readonly recentRemovals: RecentRemovals = new RecentRemovals(this)
   readonly refusedRemovals: RefusedRemovals = new RefusedRemovals(this)
@@ -64,7 +64,7 @@ export class Replica extends RemoteServer {
 
   constructor(
     id: string,
-    override readonly deps: ReplicaDependencies,
+    override readonly deps: ServerDependencies,
   ) {
     super(id, deps)
     this.restartCheck = new RestartCheck(this)
@@ -311,8 +311,8 @@ export class Replica extends RemoteServer {
   }
 }
 
-/** Returns the replicas with those that are down moved to the end. */
-export function preferUp(replicas: readonly Replica[]): readonly Replica[] {
-  if (replicas.every(({ isUp }) => isUp)) return replicas
-  return [...replicas.filter(({ isUp }) => isUp), ...replicas.filter(({ isUp }) => !isUp)]
+/** Returns the servers with those that are down moved to the end. */
+export function preferUp(servers: readonly Server[]): readonly Server[] {
+  if (servers.every(({ isUp }) => isUp)) return servers
+  return [...servers.filter(({ isUp }) => isUp), ...servers.filter(({ isUp }) => !isUp)]
 }

@@ -7,12 +7,12 @@ import type { StoreCall } from '../../store/cache-store.js'
 import type { StoredRecord } from '../format/envelope.js'
 import type { KeySpace } from '../format/keys.js'
 import type { Version } from '../format/version.js'
-import type { ClusterClock } from '../per-server/clock/cluster-clock.js'
+import type { SharedClock } from '../per-server/clock/shared-clock.js'
 import { Timers } from '../per-server/clock/timers.js'
 import { KnownInvalidations } from '../per-server/fence.js'
 import type { OperationContext } from '../per-server/operation-context.js'
 import { type Quorums, quorumsFor } from '../per-server/quorums.js'
-import { BACKGROUND_TIMEOUT, Replica, type ReplicaDependencies } from '../per-server/replica.js'
+import { BACKGROUND_TIMEOUT, Server, type ServerDependencies } from '../per-server/server.js'
 import type { SlotStrategy, SlotStrategyChoice } from '../per-server/slot-strategy.js'
 import { FallbackServers } from '../replication/fallback-servers.js'
 import { NotePoller } from '../replication/missed-write-notes/note-poller.js'
@@ -29,13 +29,13 @@ import { LastSeenTags } from './last-seen-tags.js'
 import { Readiness } from './readiness.js'
 import { Routing } from './routing.js'
 
-export interface ReplicaSetDependencies extends Pick<ReplicaDependencies, 'isVisitor' | 'patience'> {
+export interface ServerSetDependencies extends Pick<ServerDependencies, 'isVisitor' | 'patience'> {
   readonly transport: Transport
   /** The monotonic clock used for deadlines and delays. */
   readonly clock: Required<Clock>
   /** Returns a number in [0, 1). */
   readonly random: () => number
-  readonly time: ClusterClock
+  readonly time: SharedClock
   /** The ids of the servers. */
   readonly nodes: readonly string[]
   /** The prefix of all the cache's Redis keys. */
@@ -45,7 +45,7 @@ export interface ReplicaSetDependencies extends Pick<ReplicaDependencies, 'isVis
   readonly quorums: Quorums
   /** The default timeout for an operation, in ms. */
   readonly operationTimeout: number
-  readonly events: Pick<ReplicaDependencies, 'onDown' | 'onUp' | 'onOverflow'> & {
+  readonly events: Pick<ServerDependencies, 'onDown' | 'onUp' | 'onOverflow'> & {
     readonly onError: (error: CacheError) => void
   }
 }
@@ -53,8 +53,8 @@ export interface ReplicaSetDependencies extends Pick<ReplicaDependencies, 'isVis
 /** The minimum interval between `onError` reports of one server's rejected writes, in ms. */
 const REPORT_REFUSALS_EVERY = 60_000
 
-export class ReplicaSet {
-  readonly time: ClusterClock
+export class ServerSet {
+  readonly time: SharedClock
   readonly timers: Timers
   readonly routing: Routing
   readonly readiness: Readiness
@@ -80,18 +80,18 @@ export class ReplicaSet {
   deletionsWithRead = 0
   isClosed = false
   /** The servers that hold the keys, sorted by their IDs in the stored list (`../format/server-list.ts`). */
-  all: readonly Replica[] = []
+  all: readonly Server[] = []
   /** The servers that this client was given. */
-  wanted: readonly Replica[] = []
+  wanted: readonly Server[] = []
   /** The servers in `all` or `wanted`. */
-  connected: readonly Replica[] = []
+  connected: readonly Server[] = []
   /** The quorums that this client was given. `deps.quorums` has those for the stored list. */
   #wantedQuorums: Quorums
-  readonly #refusalReportedAt = new WeakMap<Replica, number>()
+  readonly #refusalReportedAt = new WeakMap<Server, number>()
 
   constructor(
-    readonly deps: ReplicaSetDependencies,
-    chooseStrategy: (replicas: ReplicaSet) => SlotStrategyChoice,
+    readonly deps: ServerSetDependencies,
+    chooseStrategy: (servers: ServerSet) => SlotStrategyChoice,
   ) {
     const { transport, time, clock, quorums, nodes } = deps
     this.time = time
@@ -108,9 +108,9 @@ export class ReplicaSet {
     this.wanted = [...nodes].sort().map((id) => this.#connect(id))
     this.place(new Map(this.wanted.map((server) => [server.id, server])), quorums.replicationFactor)
     transport.watch((id) => {
-      const replica = this.byId(id)
-      replica?.connected()
-      if (replica !== undefined) this.readiness.checkIn(replica)
+      const server = this.byId(id)
+      server?.connected()
+      if (server !== undefined) this.readiness.checkIn(server)
     })
   }
 
@@ -127,8 +127,8 @@ export class ReplicaSet {
     return Math.min(this.#wantedQuorums.replicationFactor, this.wanted.length)
   }
 
-  byId(id: string): Replica | undefined {
-    return this.connected.find((replica) => replica.id === id)
+  byId(id: string): Server | undefined {
+    return this.connected.find((server) => server.id === id)
   }
 
   callOf({ deadline, sendBy, timeout, isOptional, consistency, isOriginal, isExclusive }: StoreCall): OperationContext {
@@ -184,10 +184,10 @@ export class ReplicaSet {
    * Reports a server's rejection of a write to `onError`, at most once per minute per server. Other servers accepted
    * the write, so the caller may never see this error.
    */
-  reportRefusal(replica: Replica, error: CacheError): void {
+  reportRefusal(server: Server, error: CacheError): void {
     const now = this.deps.clock.now()
-    if (replica.isUnusable || now < (this.#refusalReportedAt.get(replica) ?? LONG_AGO) + REPORT_REFUSALS_EVERY) return
-    this.#refusalReportedAt.set(replica, now)
+    if (server.isUnusable || now < (this.#refusalReportedAt.get(server) ?? LONG_AGO) + REPORT_REFUSALS_EVERY) return
+    this.#refusalReportedAt.set(server, now)
     this.deps.events.onError(error)
   }
 
@@ -203,7 +203,7 @@ export class ReplicaSet {
   }
 
   /** @param servers - Keyed by their IDs in the stored list. */
-  place(servers: ReadonlyMap<string, Replica>, replicationFactor: number): void {
+  place(servers: ReadonlyMap<string, Server>, replicationFactor: number): void {
     const { quorums } = this.deps
     const all = [...servers.keys()].sort().map((id) => servers.get(id)!)
     const hasSameServers = all.length === this.all.length && all.every((server, i) => server === this.all[i])
@@ -240,22 +240,22 @@ export class ReplicaSet {
 
   disconnectAll(): void {
     this.isClosed = true
-    for (const replica of this.connected) replica.close()
+    for (const server of this.connected) server.close()
     this.deps.transport.close()
   }
 
-  #changeWanted(wanted: readonly Replica[]): void {
+  #changeWanted(wanted: readonly Server[]): void {
     this.lists.requestChange()
     this.wanted = wanted
     this.lists.follow()
   }
 
-  #connect(id: string): Replica {
+  #connect(id: string): Server {
     const { events, ...deps } = this.deps
     const { slotStrategies, formatCheck } = this
-    const beforeDelivery = (server: Replica) => this.lists.beforeDelivery(server)
+    const beforeDelivery = (server: Server) => this.lists.beforeDelivery(server)
     const shared = { ...deps, ...events, slotStrategies, formatCheck, beforeDelivery }
-    const server = new Replica(id, shared)
+    const server = new Server(id, shared)
     server.restartCheck.handler = {
       readList: () => this.lists.readOnce(server),
       onRestart: (sign) => requestResyncIfRestarted(this, server, sign),
@@ -267,7 +267,7 @@ export class ReplicaSet {
     return server
   }
 
-  #disconnect(server: Replica): void {
+  #disconnect(server: Server): void {
     server.close()
     this.connected = this.connected.filter((each) => each !== server)
     this.time.forget(server.id)

@@ -55,7 +55,7 @@ interface Measurement {
   readonly trip: number
 }
 
-export class ClusterClock {
+export class SharedClock {
   /** How far the servers' time is ahead of the monotonic clock, in ms. */
   #offset: number
   readonly #measurements = new Map<string, Measurement>()

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { ClusterClock } from './cluster-clock.js'
+import { SharedClock } from './shared-clock.js'
 
 it('the server time estimate follows later measurements, unless they never expire (manual clocks)', () => {
   for (const [life, correct] of [
@@ -7,7 +7,7 @@ it('the server time estimate follows later measurements, unless they never expir
     [Number.POSITIVE_INFINITY, 65_000],
   ]) {
     let now = 0
-    const time = new ClusterClock({ now: () => now }, () => 0, 1, life)
+    const time = new SharedClock({ now: () => now }, () => 0, 1, life)
     time.measured('n1:1', 5000, 0)
     now = 60_000
     time.measured('n1:1', 5010, now)
@@ -21,7 +21,7 @@ it.each([
 ])("a blocked event loop doesn't move the time estimate when TIME is %s late", (_, servedAfter) => {
   let now = 0
   const clock = { now: () => now }
-  const time = new ClusterClock(clock, clock.now, 1)
+  const time = new SharedClock(clock, clock.now, 1)
   time.measured('n1:1', 5000, 0)
   now = 66_000
   time.measured('n1:1', 65_000 + servedAfter, 60_000)
@@ -35,7 +35,7 @@ it.each([
 it("a slow measurement moves the time estimate if its round trip can't explain the difference", () => {
   let now = 0
   const clock = { now: () => now }
-  const time = new ClusterClock(clock, clock.now, 1)
+  const time = new SharedClock(clock, clock.now, 1)
   time.measured('n1:1', 5000, 0)
   now = 60_300
   time.measured('n1:1', 65_450, 60_000)
@@ -46,7 +46,7 @@ describe('when the wall clock jumps ahead of the monotonic clock, the client', (
   /** The server's clock is 5000 ms ahead of both of the machine's clocks. */
   function setUp() {
     const machine = { monotonic: 0, date: 0 }
-    const time = new ClusterClock({ now: () => machine.monotonic }, () => machine.date, 1)
+    const time = new SharedClock({ now: () => machine.monotonic }, () => machine.date, 1)
     time.measured('n1:1', 5000, 0)
     const pass = (ms: number) => Object.assign(machine, { monotonic: machine.monotonic + ms, date: machine.date + ms })
     return { machine, time, pass }

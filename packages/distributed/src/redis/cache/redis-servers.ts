@@ -36,16 +36,16 @@ import { finishDeliveries, finishTransfers, reportUnfinishedTransfers } from '..
 import { RetryQueueOverflow } from '../operations/removals/retry-queue-overflow.js'
 import { RunningScans } from '../operations/removals/running-scans.js'
 import { SharedWalks } from '../operations/removals/shared-walks.js'
-import { ReplicaSet, type ReplicaSetDependencies } from '../operations/replica-set.js'
 import { scan } from '../operations/scans/scan.js'
 import { splitByRecordSize } from '../operations/scans/slices.js'
 import { InvalidatedRecordSweeper } from '../operations/scans/sweep.js'
+import { ServerSet, type ServerSetDependencies } from '../operations/server-set.js'
 import { increment } from '../operations/writes/counters.js'
-import { replicate } from '../operations/writes/replicate.js'
+import { writeRecord } from '../operations/writes/write-record.js'
 import { MAX_MISSED_WRITES } from '../per-server/health/retry-queue.js'
 import type { OperationContext } from '../per-server/operation-context.js'
 import type { RedisLookup } from '../per-server/redis-lookup.js'
-import type { Replica } from '../per-server/replica.js'
+import type { Server } from '../per-server/server.js'
 import type { SlotStrategyChoice } from '../per-server/slot-strategy.js'
 import { AntiEntropyRepair } from '../replication/repair/anti-entropy.js'
 import { awaitUsableList } from '../replication/repair/await-list.js'
@@ -53,25 +53,25 @@ import { ListChanger } from '../replication/server-list/list-changer.js'
 import type { OnMiss, RecordRead } from '../servers/requests.js'
 import type { EntryKind, Servers } from '../servers/servers.js'
 
-export type ServersDependencies = Omit<ReplicaSetDependencies, 'events'> & {
-  readonly events: Omit<ReplicaSetDependencies['events'], 'onOverflow'>
+export type RedisServersDependencies = Omit<ServerSetDependencies, 'events'> & {
+  readonly events: Omit<ServerSetDependencies['events'], 'onOverflow'>
   readonly inheritsTags?: boolean | undefined
 }
 
-export class ReplicatedServers extends ReplicaSet implements Servers {
+export class RedisServers extends ServerSet implements Servers {
   readonly root: string = this.deps.root
   readonly clock: Required<Clock> = this.deps.clock
   readonly random: () => number = this.deps.random
   readonly sweeper: InvalidatedRecordSweeper = new InvalidatedRecordSweeper(this)
   readonly runningScans: RunningScans = new RunningScans(this)
   readonly #removals: RemovalContext
-  readonly #retryQueueOverflow = new WeakMap<Replica, RetryQueueOverflow>()
+  readonly #retryQueueOverflow = new WeakMap<Server, RetryQueueOverflow>()
   readonly #antiEntropy = new AntiEntropyRepair(this)
   readonly #listChanger = new ListChanger(this)
 
   readonly readEach: Servers['readEach'] = readEachEntry.bind(undefined, this)
   readonly inspect: Servers['inspect'] = inspect.bind(undefined, this)
-  readonly write: Servers['write'] = replicate.bind(undefined, this)
+  readonly write: Servers['write'] = writeRecord.bind(undefined, this)
   readonly increment: Servers['increment'] = increment.bind(undefined, this)
   readonly compareAndSet: Servers['compareAndSet'] = compareAndSet.bind(undefined, this)
   readonly quickWriteOf: Servers['quickWriteOf'] = quickWriteOf.bind(undefined, this)
@@ -82,13 +82,13 @@ export class ReplicatedServers extends ReplicaSet implements Servers {
   readonly lease: Servers['lease'] = takeLease.bind(undefined, this)
 
   constructor(
-    { inheritsTags = false, ...deps }: ServersDependencies,
-    chooseStrategy: (replicas: ReplicaSet) => SlotStrategyChoice,
+    { inheritsTags = false, ...deps }: RedisServersDependencies,
+    chooseStrategy: (servers: ServerSet) => SlotStrategyChoice,
   ) {
-    const onOverflow = (server: string, isRepeated: boolean): void => this.#overflowed(server, isRepeated)
+    const onOverflow = (id: string, isRepeated: boolean): void => this.#overflowed(id, isRepeated)
     super({ ...deps, events: { ...deps.events, onOverflow } }, chooseStrategy)
     const keyFences = new KeyFences(this)
-    this.#removals = { replicas: this, sweeper: this.sweeper, keyFences, walks: new SharedWalks(), inheritsTags }
+    this.#removals = { servers: this, sweeper: this.sweeper, keyFences, walks: new SharedWalks(), inheritsTags }
     if (!deps.isVisitor) this.notes.listeners.add(() => this.#antiEntropy.runIfNeeded())
     this.lists.onChange = () => this.#listChanger.runIfNeeded()
   }
@@ -212,13 +212,13 @@ export class ReplicatedServers extends ReplicaSet implements Servers {
     return leaving.length === 0 ? undefined : Promise.all(leaving)
   }
 
-  #overflowed(server: string, isRepeated: boolean): void {
-    const replica = this.byId(server)
-    if (replica === undefined) return
-    this.#retryQueueOverflow.getOrInsertComputed(replica, () => new RetryQueueOverflow(this, replica)).makeRoom()
+  #overflowed(id: string, isRepeated: boolean): void {
+    const server = this.byId(id)
+    if (server === undefined) return
+    this.#retryQueueOverflow.getOrInsertComputed(server, () => new RetryQueueOverflow(this, server)).makeRoom()
     if (isRepeated) return
-    const text = `the retry queue for ${server} is full because the server has missed more than ${MAX_MISSED_WRITES} deletions and writes; when it recovers, a scan will remove the affected keys from it, or all older entries in a namespace whose tag or prefix invalidations were dropped`
-    this.deps.events.onError(new CacheConnectionError(text, { node: server, code: 'QUEUE_FULL' }))
+    const text = `the retry queue for ${id} is full because the server has missed more than ${MAX_MISSED_WRITES} deletions and writes; when it recovers, a scan will remove the affected keys from it, or all older entries in a namespace whose tag or prefix invalidations were dropped`
+    this.deps.events.onError(new CacheConnectionError(text, { node: id, code: 'QUEUE_FULL' }))
   }
 }
 
