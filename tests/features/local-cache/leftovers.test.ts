@@ -134,7 +134,7 @@ it.each(Object.entries(FINISHED_CALLS))('%s leaves nothing in a namespace in use
       ...tagsIn(cache),
       hasRoomForManyTags: store.root.tags!.links.allocated >= MANY_TAGS.length,
       fences: fences.size,
-      holders: [...Reflect.get(locks.mark, Symbol.for('@mtaio/locks')).keys()],
+      holders: [...Reflect.get(locks.anchor, Symbol.for('@mtaio/locks')).keys()],
       hasWaiters: hasWaiters(locks.view as object, 'key'),
       handles: locks.users,
       timers: clock.pendingTimers,

@@ -92,7 +92,7 @@ describe('the stored JSON of missed-write notes', () => {
     await nodes[1]!.stop()
     const writer = openCacheWithFixedIds(nodes, { operationTimeout: 20, writeQuorum: 1 })
     writer.on('error', () => undefined)
-    const id = serverSetOf(writer).time.writer
+    const id = serverSetOf(writer).time.clientId
     const storedFields = async () => ((await read(`mtaio#//{notes}${id % 16}`)) as object[]).map(fieldsOf)
     await writer.delete('key')
     await vi.waitFor(
@@ -133,7 +133,7 @@ describe("anti-entropy repair's stored progress", () => {
     const start = Math.ceil(time.now())
     vi.spyOn(time, 'now').mockImplementation(() => start + 1000 * client.log.count('SCAN'))
     await requestResync(client)
-    const common = `"notes":[${RESTART}],"cursor":"0","walker":${time.writer}`
+    const common = `"notes":[${RESTART}],"cursor":"0","walker":${time.clientId}`
     const expected = JSON.parse(`[
       {${common},"servers":["server0"],"at":${start}},
       {${common},"servers":["server0"],"at":${start + 1000},"renewals":1},
@@ -147,7 +147,7 @@ describe("anti-entropy repair's stored progress", () => {
     ['the lock is its own', (ownId) => unfinished(ownId, FAR_FUTURE)],
   ])('lets a client resume the scan at the stored cursor if %s', async (_, progressOf) => {
     const client = await startClient()
-    await client.write(PROGRESS_KEY, progressOf(client.servers.time.writer))
+    await client.write(PROGRESS_KEY, progressOf(client.servers.time.clientId))
     await requestResync(client)
     await vi.waitFor(() => expect(client.log.count('SCAN')).toBeGreaterThan(0), SOON)
     expect(client.log.commands.find(([name]) => name === 'SCAN')![1]).toBe('12345')

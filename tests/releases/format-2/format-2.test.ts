@@ -52,10 +52,10 @@ it('every marker field has the same byte offset as in release 1.0.0', () => {
   for (const { base64 } of markers) {
     const bytes = Buffer.from(base64, 'base64')
     const marker = decodeMarker(bytes)!
-    const { sweep, stamp, writer, run, keptUntil, newest, invalidated, deleted, changed, sequence, prefixed } = marker
+    const { sweep, stamp, clientId, run, keptUntil, newest, invalidated, deleted, changed, sequence, prefixed } = marker
     const expirations = marker.expirations.flatMap(({ instant, at }) => [instant, at])
     const numbers = [keptUntil, newest, invalidated, deleted, changed, sequence, prefixed, ...expirations]
-    expect([sweep, stamp, writer, run]).toEqual([4, 8, 12, 16].map((at) => bytes.readUInt32BE(at)))
+    expect([sweep, stamp, clientId, run]).toEqual([4, 8, 12, 16].map((at) => bytes.readUInt32BE(at)))
     expect(numbers).toEqual(numbers.map((_, i) => bytes.readDoubleBE(20 + 8 * i)))
     expect(Buffer.from(encodeMarker(marker))).toEqual(bytes)
   }

@@ -17,7 +17,7 @@ const number = fc.double({ min: 0, max: FOREVER, noNaN: true })
 const markers: fc.Arbitrary<Marker> = fc.record({
   sweep: word,
   stamp: word,
-  writer: word,
+  clientId: word,
   run: word,
   keptUntil: number,
   newest: number,

@@ -5,7 +5,7 @@
  * A scan appends an item when it starts, renews its lease, and ends. `Opcode.logPrefix` does the appending, and keeps the
  * last 342 items. Each is 48 bytes, big-endian:
  *
- *   f64 sequence number (unused) | f64 startedAt | f64 until | u32 writer | u32 length | u32 hash | u8 isOver | padding |
+ *   f64 sequence number (unused) | f64 startedAt | f64 until | u32 clientId | u32 length | u32 hash | u8 isOver | padding |
  *   f64 visibleAt
  */
 import { murmur3 } from '../../store/hash.js'
@@ -32,7 +32,7 @@ export interface Scan extends ScanRange {
   readonly until: number
   readonly isOver: boolean
   /** The ID of the client that runs the scan. */
-  readonly writer: number
+  readonly clientId: number
 }
 
 /** @param prefix - `undefined` for a `clear`, which also covers nested namespaces */
@@ -60,11 +60,11 @@ function folderOf({ path }: KeySpace): string {
   return path === '' ? '' : `${path}/`
 }
 
-export function encodeScan({ startedAt, visibleAt, until, writer, length, hash, isOver }: Scan): Uint8Array {
+export function encodeScan({ startedAt, visibleAt, until, clientId, length, hash, isOver }: Scan): Uint8Array {
   const item = Buffer.alloc(ITEM_BYTES)
   item.writeDoubleBE(startedAt, 8)
   item.writeDoubleBE(until, 16)
-  item.writeUInt32BE(writer, 24)
+  item.writeUInt32BE(clientId, 24)
   item.writeUInt32BE(length, 28)
   item.writeUInt32BE(hash, 32)
   item.writeUInt8(Number(isOver), 36)
@@ -82,12 +82,12 @@ export function decodeScans(log: Uint8Array): Scan[] {
       // An older client leaves this field at zero.
       visibleAt: view.getFloat64(at + 40) || Number.POSITIVE_INFINITY,
       until: view.getFloat64(at + 16),
-      writer: view.getUint32(at + 24),
+      clientId: view.getUint32(at + 24),
       length: view.getUint32(at + 28),
       hash: view.getUint32(at + 32),
       isOver: view.getUint8(at + 36) !== 0,
     }
-    const id = `${scan.writer} ${scan.startedAt} ${scan.hash}`
+    const id = `${scan.clientId} ${scan.startedAt} ${scan.hash}`
     if (!scans.get(id)?.isOver) scans.set(id, scan)
   }
   return [...scans.values()]

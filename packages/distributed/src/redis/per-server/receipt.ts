@@ -128,7 +128,7 @@ export class Receipt {
 
   get #key(): string {
     const { root, time } = this.server.deps
-    return receiptKeyOf(root, time.writer)
+    return receiptKeyOf(root, time.clientId)
   }
 
   #writeSoon(): void {

@@ -60,10 +60,10 @@ export type WriteOutcome =
       readonly isFenced?: boolean
     }
   /**
-   * One of the record's tags or namespaces has an invalidation newer than the write. `writer` identifies the
+   * One of the record's tags or namespaces has an invalidation newer than the write. `clientId` identifies the
    * invalidating client, if known.
    */
-  | { readonly kind: 'older'; readonly version: Version; readonly writer?: number }
+  | { readonly kind: 'older'; readonly version: Version; readonly clientId?: number }
   /** The value was invalidated after the read that it's based on, so its `WriteFence` rejected it. */
   | { readonly kind: 'invalidated' }
   /** The write updates a record's header or requires a record, but the server doesn't have that record. */

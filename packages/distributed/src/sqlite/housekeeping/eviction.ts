@@ -12,7 +12,7 @@
  */
 
 import { OLD_ROW, type OldRow, retireRow, rowBytes } from '../entries/entry-rows.js'
-import { isOriginal, markOriginals } from '../entries/originals.js'
+import { flagOriginals, isOriginal } from '../entries/originals.js'
 import type { Database } from '../file/database.js'
 
 /** The maximum number of recently read entries to buffer in memory (about 1 MB). */
@@ -30,8 +30,8 @@ type Candidate = [...OldRow, usedAt: number | null, keptUntil: number | null]
 export class Eviction {
   /** The IDs of entries whose reads haven't been saved to the `uses` table yet. */
   readonly #unsaved = new Set<number>()
-  /** The prefixes of the `originals` namespaces that this process has opened, and the file may not have marked yet. */
-  readonly unsavedMarks = new Set<string>()
+  /** The prefixes of the `originals` namespaces that this process has opened, and the file may not have flagged yet. */
+  readonly unsavedFlags = new Set<string>()
 
   /** The number of entries evicted, including in transactions that were rolled back. */
   evicted = 0
@@ -58,9 +58,9 @@ export class Eviction {
     saveUses(database, ids)
   }
 
-  /** Writes `unsavedMarks`. The caller clears them once the transaction has committed. */
-  saveMarks(database: Database): void {
-    for (const prefix of this.unsavedMarks) markOriginals(database, prefix)
+  /** Writes `unsavedFlags`. The caller clears them once the transaction has committed. */
+  saveFlags(database: Database): void {
+    for (const prefix of this.unsavedFlags) flagOriginals(database, prefix)
   }
 
   /**
@@ -71,7 +71,7 @@ export class Eviction {
    * @returns `true` if it freed enough or ran out of candidates, or `false` if it reached `maxRows`.
    */
   evict(database: Database, bytes: number, maxRows: number, now: number): boolean {
-    this.saveMarks(database)
+    this.saveFlags(database)
     let bytesLeft = bytes
     for (let seen = 0; seen < maxRows; seen += WINDOW) {
       const candidates = oldestOf(database)

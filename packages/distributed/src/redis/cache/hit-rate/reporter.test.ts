@@ -15,7 +15,7 @@ function setUp(stored: string | null = null, random = () => 0) {
   }
   const servers = {
     deps: { transport: { send }, root: 'shop', random },
-    time: { writer: 7, now: () => now },
+    time: { clientId: 7, now: () => now },
     all: [
       { id: 'down', isUp: false },
       { id: 'up', isUp: true },

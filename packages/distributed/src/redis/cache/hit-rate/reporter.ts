@@ -64,7 +64,7 @@ export class HitReporter {
     this.#open = { since: now, hits: 0, misses: 0 }
     if (hits + misses === 0 || duration > MAX_DURATION) return
     const { time } = this.servers
-    void this.#send({ client: time.writer, at: time.now(), duration, hits, misses }).then((isAccepted) => {
+    void this.#send({ client: time.clientId, at: time.now(), duration, hits, misses }).then((isAccepted) => {
       if (!isAccepted) this.#dueAt = now + SLOW_INTERVAL
     })
   }

@@ -13,7 +13,7 @@ export const NONE = "'\\0\\0\\0\\0'"
 // The positions in a marker's array, which the Lua calls `m`. It begins with the fields of `Marker`, in stored order.
 export const SWEEP = 1
 export const STAMP = 2
-export const WRITER = 3
+export const CLIENT_ID = 3
 export const RUN = 4
 export const KEPT_UNTIL = 5
 export const NEWEST = 6
@@ -28,7 +28,7 @@ export const TEXT = 13
 /** Whether `SAVE_MARKERS` has to write the marker. */
 export const IS_CHANGED = 14
 /** Whether a namespace's marker differs from its backup. */
-const LACKS_COPY = 15
+const LACKS_BACKUP = 15
 const IS_SPACE = 16
 /** The `struct` format of the fields from `SWEEP` to `PREFIXED`. */
 const LAYOUT = "'>I4c4I4I4ddddddd'"
@@ -136,7 +136,7 @@ export const keep = (m: string, ttl: 'ttl' | typeof INVALIDATION_TTL): string =>
   if needed > ${m}[${KEPT_UNTIL}] then
     ${m}[${KEPT_UNTIL}], ${m}[${IS_CHANGED}] = needed + ${ttl} / 16 + (${m}[${IS_SPACE}] and ${INVALIDATION_TTL} or 1000), true
   end
-  if ${m}[${LACKS_COPY}] or ${m}[${SWEEP}] ~= 0 then ${m}[${SWEEP}], ${m}[${IS_CHANGED}] = 0, true end
+  if ${m}[${LACKS_BACKUP}] or ${m}[${SWEEP}] ~= 0 then ${m}[${SWEEP}], ${m}[${IS_CHANGED}] = 0, true end
 end`
 
 /**

@@ -6,6 +6,7 @@ import { HOLDS_ORIGINALS, INVALIDATION_TTL } from '../marker.js'
 import { Flag, Opcode, ScriptStatus } from '../script-arguments.js'
 import {
   CHANGED,
+  CLIENT_ID,
   DELETED,
   EXPIRATIONS,
   FIRST,
@@ -24,7 +25,6 @@ import {
   STAMP,
   SWEEP,
   TEXT,
-  WRITER,
 } from './common.js'
 
 const { done: DONE, immortal: IMMORTAL } = ScriptStatus
@@ -70,21 +70,22 @@ export const SEND_SIGNALS = `if signals and signals[1] then
 end`
 
 /**
- * If the invalidation misses newer records, the last bit of its writer is flipped, so that a resend reports them too.
+ * If the invalidation misses newer records, the last bit of its client ID is flipped, so that a resend reports them
+ * too.
  */
 export const INVALIDATE = `if count == 0 or key ~= keys[1] then
     ${SIGNAL}
   end
   if ${GROUP_SIZE} == 0 then break end
   local m, instant, writer = group[${LAST}], read('>dI4', envelope, 3)
-  if instant == m[${INVALIDATED}] and writer == m[${WRITER}] then break end
+  if instant == m[${INVALIDATED}] and writer == m[${CLIENT_ID}] then break end
   if m[${NEWEST}] >= instant then
     answer = pack('>dI4I2', m[${NEWEST}], 0, 0)
     writer = writer % 2 == 0 and writer + 1 or writer - 1
   end
   if action == ${Opcode.delete} and instant > m[${DELETED}] then m[${DELETED}], m[${IS_CHANGED}] = instant, true end
   if instant > m[${INVALIDATED}] then
-    m[${INVALIDATED}], m[${WRITER}] = instant, writer
+    m[${INVALIDATED}], m[${CLIENT_ID}] = instant, writer
     if action == ${Opcode.delete} then m[${EXPIRATIONS}] = ''
     else
       ${ADD_EXPIRATION}

@@ -13,7 +13,7 @@
 import { murmur3 } from '../../../store/hash.js'
 import { type KeySpace, TAG_SEED } from '../../format/keys.js'
 import type { Marker } from '../../format/marker.js'
-import { instantOf, timeOf, VERSION_BYTES, type Version, writerOf } from '../../format/version.js'
+import { clientIdOf, instantOf, timeOf, VERSION_BYTES, type Version } from '../../format/version.js'
 import { decodeEnvelope, type WireRecord } from './format-1-envelope.js'
 
 /**
@@ -95,7 +95,7 @@ export function markerOf({ version, deleted, expiredAt }: Timestamp): Marker {
   const instant = instantOf(version)
   return {
     ...{ sweep: 0, stamp: 0, run: 0, keptUntil: Number.POSITIVE_INFINITY, sequence: 0, prefixed: 0 },
-    writer: writerOf(version),
+    clientId: clientIdOf(version),
     newest: instant,
     invalidated: instant,
     deleted: instantOf(deleted),

@@ -10,6 +10,7 @@
  */
 import type { CacheError } from '@mtaio/exceptions'
 import {
+  clientIdOf,
   compareVersions,
   counterOf,
   hasActualTimestamp,
@@ -17,7 +18,6 @@ import {
   makeVersion,
   timeOf,
   type Version,
-  writerOf,
 } from '../../format/version.js'
 import { MAX_DISAGREEMENT, MAX_LEAD } from '../../per-server/clock/shared-clock.js'
 import { versionOfFailure } from '../../per-server/clock/version-of-failure.js'
@@ -103,9 +103,9 @@ export class RetryCutoff {
    */
   #versionAgainst(newer: Version, failedAt: number, attempt: number): Version {
     const limit = this.limit()
-    const { writer } = this.servers.time
+    const { clientId } = this.servers.time
     if (compareVersions(newer, limit) > 0) return limit
-    if (this.#isLater(newer, failedAt)) return makeVersion(timeOf(newer) - 1, MAX_COUNTER, writer)
+    if (this.#isLater(newer, failedAt)) return makeVersion(timeOf(newer) - 1, MAX_COUNTER, clientId)
     // A higher version than necessary could outrank a later write that only another replica has. But a small step
     // doesn't get past a counter that keeps being incremented.
     const next = makeVersion(timeOf(newer), counterOf(newer) + 1, 0)
@@ -116,7 +116,7 @@ export class RetryCutoff {
   #isLater(version: Version, failedAt: number): boolean {
     const { time } = this.servers
     const start = this.#start
-    if (start.version !== undefined && writerOf(version) === time.writer)
+    if (start.version !== undefined && clientIdOf(version) === time.clientId)
       return compareVersions(version, start.version) > 0
     // Another client's estimate of the time may be ahead of ours, which makes an earlier write look later.
     const certainFrom = Math.max(failedAt, Math.floor(time.timeAt(start.at)) + MAX_DISAGREEMENT)

@@ -42,7 +42,7 @@ export class ScanLease {
     private readonly space: KeySpace,
     prefix: string | undefined,
   ) {
-    this.#scan = { ...rangeOf(space, prefix), startedAt: servers.time.now(), writer: servers.time.writer }
+    this.#scan = { ...rangeOf(space, prefix), startedAt: servers.time.now(), clientId: servers.time.clientId }
   }
 
   /** Lists the scan as running on `targets`, and keeps renewing that on all servers until `end`. */
@@ -143,7 +143,7 @@ export class RunningScans implements ScanChecks {
       this.#nextReads.delete(server)
       const { reply } = await server.request(['MGET', space.scanLog], { deadline })
       const [log] = Array.isArray(reply) ? reply : []
-      return log instanceof Uint8Array ? decodeScans(log).filter(({ writer }) => writer !== time.writer) : []
+      return log instanceof Uint8Array ? decodeScans(log).filter(({ clientId }) => clientId !== time.clientId) : []
     }
     const reading =
       this.#nextReads.get(server) ?? new Promise((resolve) => server.deps.transport.beforeFlush(() => resolve(send())))

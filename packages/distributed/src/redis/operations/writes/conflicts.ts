@@ -4,7 +4,7 @@
  */
 import type { CacheError } from '@mtaio/exceptions'
 import { isTombstone } from '../../format/envelope.js'
-import { isSameWriter } from '../../format/marker.js'
+import { isSameClient } from '../../format/marker.js'
 import { areSiblings, isDerivedFrom, loadedVersionOf, timeOf, type Version } from '../../format/version.js'
 import type { Write, WriteOutcome } from '../../per-server/write.js'
 import type { ServerSet } from '../server-set.js'
@@ -103,7 +103,7 @@ export function retryWith(attempt: Attempt, version: Version, isOvertaking = fal
  * record (`REPLACES_ANYWAY`).
  */
 function overlapsOwnInvalidation({ servers }: Attempt, conflict: WriteOutcome): boolean {
-  return conflict.kind === 'older' && isSameWriter(conflict.writer, servers.time.writer)
+  return conflict.kind === 'older' && isSameClient(conflict.clientId, servers.time.clientId)
 }
 
 function retrySet(attempt: Attempt, conflict: WriteOutcome): Decision {

@@ -73,13 +73,13 @@ export class SharedClock {
   /**
    * @param clock - the machine's monotonic clock, because entries must expire even while the event loop is blocked
    * @param wallNow - this machine's wall clock, in ms since the epoch, which is used until a server responds
-   * @param writer - 32 random bits that distinguish this client's versions from those of other clients
+   * @param clientId - 32 random bits that distinguish this client's versions from those of other clients
    * @param life - how long a measurement stays valid, in ms; `Infinity` in tests that advance `clock` manually
    */
   constructor(
     readonly clock: Pick<Clock, 'now'>,
     private readonly wallNow: () => number,
-    readonly writer: number,
+    readonly clientId: number,
     private readonly life = MEASUREMENT_LIFE,
   ) {
     this.#offset = wallNow() - clock.now()
@@ -222,7 +222,7 @@ export class SharedClock {
       this.#time++
       this.#counter = FUTURE_DATED
     }
-    return makeVersion(this.#time, this.#counter, this.writer)
+    return makeVersion(this.#time, this.#counter, this.clientId)
   }
 
   /**
@@ -243,7 +243,7 @@ export class SharedClock {
     // A clock jump doesn't undo the versions that this client has used, which may be further ahead. Without TIME,
     // though, any failed invalidation puts them ten seconds ahead, and the result would cover others' later writes.
     const used = this.#wasMeasured ? this.#draw(0, FUTURE_DATED) : undefined
-    return () => newest(used, makeVersion(Math.floor(at + this.#offset), MAX_COUNTER, this.writer))!
+    return () => newest(used, makeVersion(Math.floor(at + this.#offset), MAX_COUNTER, this.clientId))!
   }
 
   /** Converts a monotonic clock reading to the servers' time, in ms since the epoch. */

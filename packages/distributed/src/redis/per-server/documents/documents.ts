@@ -54,7 +54,7 @@ export async function changeDocument(
     // The script treats a write with the stored version as a resend, and reports success. Two different changes that
     // this client makes in the same millisecond therefore need different versions, or one is lost.
     const edition = murmur3(json, 0) & 0xffff
-    const version = makeVersion(Math.max(Math.floor(time.now()), timeOf(expected) + 1), 0, time.writer, edition)
+    const version = makeVersion(Math.max(Math.floor(time.now()), timeOf(expected) + 1), 0, time.clientId, edition)
     const envelope = Buffer.concat([encodeRecord(DELETION, version, place), Buffer.from(json)])
     const write = { action: Opcode.store, key, envelope, ttl: document.ttl, markers: NO_MARKERS, expected }
     const applied = await server.slotStrategy.apply(server, [write], {

@@ -19,7 +19,7 @@ async function isNewsAt(now: number, times: Pick<MissedWriteNote, 'at' | 'since'
   const notes = new NotePoller({
     lists: { read: async () => undefined },
     all: ['a', 'b'].map((id) => ({ ...server, id, latency: new Latency() }) as unknown as Server),
-    time: { now: () => now, writer: 2 } as unknown as SharedClock,
+    time: { now: () => now, clientId: 2 } as unknown as SharedClock,
     timers: new Timers(systemClock),
     deps: { root: 'mtaio', clock: systemClock },
   })

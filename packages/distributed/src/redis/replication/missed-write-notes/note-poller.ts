@@ -322,7 +322,7 @@ export class NotePoller {
       LONG_AGO,
       ...[...latest.values()].map(({ keptUntil = LONG_AGO }) => keptUntil - RESOLVED_NOTE_TTL),
     )
-    latest.delete(time.writer)
+    latest.delete(time.clientId)
     const isAboutUs = ({ servers }: MissedWriteNote): boolean => all.some(({ id }) => servers.includes(id))
     this.unsettled = [...latest.values()].filter((note) => !isResolvedNote(note))
     this.standing = this.unsettled.filter((note) => isAboutUs(note) && !isRestartNote(note))

@@ -260,7 +260,7 @@ export class NotePublisher {
     const before = this.#note
     const now = time.now()
     const at = Math.max(Math.floor(now), (before?.at ?? 0) + 1)
-    const { writer } = time
+    const writer = time.clientId
     const owed = [...new Set([...this.#named, ...more])].filter((each) => this.#owes(each))
     const servers = owed.map(({ id }) => id)
     // A high-latency server always lags behind the latest changes. Advance `since` so that this doesn't look like one

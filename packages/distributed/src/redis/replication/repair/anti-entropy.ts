@@ -275,7 +275,7 @@ export class AntiEntropyRepair {
       const at = time.now()
       const isTaken =
         stored !== undefined &&
-        stored.walker !== time.writer &&
+        stored.walker !== time.clientId &&
         !this.#isOver(stored) &&
         at - stored.at < ABANDONED_AFTER
       // If the server has restarted, resuming from the stored `SCAN` cursor could skip stale keys. Restarts are only
@@ -283,7 +283,7 @@ export class AntiEntropyRepair {
       const canContinue = stored !== undefined && stored.servers.length > 0 && all[0]!.isReplicated
       claimed = isTaken
         ? undefined
-        : { ...next(canContinue ? stored : undefined), walker: time.writer, at: isLeaving ? 0 : at }
+        : { ...next(canContinue ? stored : undefined), walker: time.clientId, at: isLeaving ? 0 : at }
       return claimed && { content: claimed, ttl: claimed.servers.length > 0 ? PROGRESS_TTL : ABANDONED_AFTER }
     })
     if (error !== undefined) throw error

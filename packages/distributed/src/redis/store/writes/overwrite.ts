@@ -12,11 +12,11 @@ import type { Written } from '../../servers/requests.js'
 import type { Servers } from '../../servers/servers.js'
 
 /**
- * The write flags for `set`: `AS_COPY` for ordinary cached values, and `AS_ORIGINAL` for data that can't be reloaded,
- * such as sessions. `REPLACES_ANYWAY` overwrites the previous record even if the new one has already been invalidated.
- * `KEEPS_OLDER` keeps the previous record if the server has no memory for the new one.
+ * The write flags for `set`: `AS_RELOADABLE` for ordinary cached values, and `AS_ORIGINAL` for data that can't be
+ * reloaded, such as sessions. `REPLACES_ANYWAY` overwrites the previous record even if the new one has already been
+ * invalidated. `KEEPS_OLDER` keeps the previous record if the server has no memory for the new one.
  */
-const AS_COPY = { flags: Flag.REPLACES_ANYWAY }
+const AS_RELOADABLE = { flags: Flag.REPLACES_ANYWAY }
 const AS_ORIGINAL = { flags: Flag.REPLACES_ANYWAY | Flag.KEEPS_OLDER }
 
 /** @param isOriginal - if true, a full server that refuses the record keeps the key's old value */
@@ -29,7 +29,7 @@ export function overwrite(
   isOriginal = false,
 ): Promise<Written> {
   const key = space.keyOf(name)
-  const conditions = isOriginal ? AS_ORIGINAL : AS_COPY
+  const conditions = isOriginal ? AS_ORIGINAL : AS_RELOADABLE
   const make = (version: Version): Write => buildRecordWrite(servers, space, key, entry, version, conditions)
   const version = servers.time.nextVersion()
   const mayResetCounter = entry.codec === NUMBER_CODEC
