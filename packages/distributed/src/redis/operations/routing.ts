@@ -74,7 +74,7 @@ export class Routing {
    * Returns a key's fallback servers in preference order. The list is empty if the key's server is available or the
    * quorum is strict.
    *
-   * A replicated key never has any. If a change missed all of its replicas and the writer exited, none of them could
+   * A replicated key never has any. If a change missed all of its replicas and its client exited, none of them could
    * confirm the other entries that they share, so the repair would remove those.
    */
   fallbacksOf({ all, owners }: Route, { isStrict }: Quorums): readonly Server[] {

@@ -1,6 +1,6 @@
 /**
  * A second connection to a server, which receives change notifications through client tracking
- * (`CLIENT TRACKING ON BCAST`, RESP3). If the server doesn't allow tracking, it subscribes to the messages that writers
+ * (`CLIENT TRACKING ON BCAST`, RESP3). If the server doesn't allow tracking, it subscribes to the messages that clients
  * publish instead (`../../per-server/change-publisher.ts`). Notifications and replies arrive in order, so a reply to PING
  * proves that all earlier notifications have arrived.
  */
@@ -25,10 +25,10 @@ const RETRY_AFTER_REFUSAL = 10_000
  * needed, which would otherwise flood a server that's at its connection limit.
  */
 const CONNECT_INTERVAL = 250
-/** How long writers go on publishing after the last near cache has stopped listening, ms. */
+/** How long clients go on publishing after the last near cache has stopped listening, ms. */
 const LISTENERS_TTL = 10_000
 /**
- * How often to renew the listeners key, which tells writers to publish their changes, in ms. Checks in between only
+ * How often to renew the listeners key, which tells clients to publish their changes, in ms. Checks in between only
  * read it.
  */
 const RENEW_LISTENERS_EVERY = 4000
@@ -44,7 +44,7 @@ const CHECK_MARGIN = 750
 const REFUSALS = new Set(['ERR', 'UNKNOWN_COMMAND', 'NOPERM', 'NOPROTO', 'NEAR_REFUSED'])
 
 /**
- * Creates or renews the key that tells writers to publish their changes. Returns its value, which consists of its
+ * Creates or renews the key that tells clients to publish their changes. Returns its value, which consists of its
  * creation time and a random number.
  */
 const LISTEN_TEXT = `local value = redis.call('GET', KEYS[1]) or ARGV[1]
@@ -67,14 +67,14 @@ export class Subscription {
    */
   completeUntil = LONG_AGO
   refusal: CacheConfigError | undefined
-  /** Why the server rejected client tracking. If set, the subscription uses pub/sub messages from writers instead. */
+  /** Why the server rejected client tracking. If set, the subscription uses pub/sub messages from clients instead. */
   #trackingRefusal: CacheError | undefined
   #connection: PushConnection | undefined
   #openedAt = LONG_AGO
   #retryAt = LONG_AGO
   #renewAt = LONG_AGO
   /**
-   * The last seen value of the key that tells writers to publish their changes, and the time by which all writers will
+   * The last seen value of the key that tells clients to publish their changes, and the time by which all clients will
    * have noticed that key.
    */
   #listeners = { value: '', noticedAt: LONG_AGO }
@@ -108,12 +108,12 @@ export class Subscription {
       const ask = (command: Command): Promise<Reply> =>
         new Promise((onReply, onError) => connection!.send(command, options, { onReply, onError }))
       const answers = Promise.all([...(isNew ? this.#subscribe(ask) : []), ask(['PING'])])
-      // On the first check, wait for the subscription to succeed before asking writers to publish their changes.
+      // On the first check, wait for the subscription to succeed before asking clients to publish their changes.
       if (this.completeUntil === LONG_AGO) await answers
-      // Ping the server and contact the writers concurrently, so that a check takes only one round trip. `withLock`
+      // Ping the server and contact the other clients concurrently, so that a check takes only one round trip. `withLock`
       // triggers this check, and if it takes longer than acquiring the lock, all reads bypass the near cache until it
       // finishes.
-      await Promise.all([answers, this.#trackingRefusal && this.#tellWriters(options)])
+      await Promise.all([answers, this.#trackingRefusal && this.#askToPublish(options)])
       if (this.#connection !== connection) return
       const left = this.#listeners.noticedAt - sentAt
       if (left <= 0) return this.#verified(sentAt)
@@ -160,12 +160,12 @@ export class Subscription {
   }
 
   /**
-   * Keeps alive the key that tells writers to publish their changes. If the key has been recreated, notifications may
+   * Keeps alive the key that tells clients to publish their changes. If the key has been recreated, notifications may
    * have been missed, which is reported to the near cache.
    *
    * @throws CacheError
    */
-  async #tellWriters(options: SendOptions): Promise<void> {
+  async #askToPublish(options: SendOptions): Promise<void> {
     const { servers } = this
     const { time } = servers
     // Only the first check waits for the servers' time and record format. Doing so every time would make an idle client
@@ -180,7 +180,7 @@ export class Subscription {
     this.#gap()
   }
 
-  /** Creates or renews the key that asks writers to publish, if needed, and returns its value. @throws CacheError */
+  /** Creates or renews the key that asks clients to publish, if needed, and returns its value. @throws CacheError */
   async #keepListenersKey(options: SendOptions): Promise<string> {
     const { server } = this
     const { time, deps } = this.servers

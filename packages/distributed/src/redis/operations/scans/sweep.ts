@@ -164,7 +164,7 @@ export class InvalidatedRecordSweeper implements Sweeper {
     const { servers } = this
     const id = 1 + Math.floor(servers.deps.random() * 0xffff_ffff)
     const lastingFrom = isCleared ? servers.time.now() + SHORT_TTL : Number.POSITIVE_INFINITY
-    const neededUntil = await this.#markLasting(server, space, id, lastingFrom)
+    const neededUntil = await this.#flagLasting(server, space, id, lastingFrom)
     let count = 0
     for await (const keys of scanServer(servers, server, space.patternBelow, this.#call)) {
       await Promise.all(keys.map((key) => this.#sweepRecord(server, key, neededUntil)))
@@ -193,9 +193,9 @@ export class InvalidatedRecordSweeper implements Sweeper {
    * Flags and returns the markers that expire at or after `time`. Any write clears the flag, which tells the sweep that
    * the key is still in use.
    */
-  async #markLasting(server: Server, space: KeySpace, id: number, time: number): Promise<Map<string, number>> {
+  async #flagLasting(server: Server, space: KeySpace, id: number, time: number): Promise<Map<string, number>> {
     const { servers } = this
-    const marked = new Map<string, number>()
+    const flagged = new Map<string, number>()
     for await (const keys of scanServer(servers, server, space.markerPattern, this.#call)) {
       const own = keys.filter((key) => space.ownsMarker(key))
       const values = await readAll(servers, server, own, this.#call())
@@ -205,11 +205,11 @@ export class InvalidatedRecordSweeper implements Sweeper {
         flags: Flag.ANY_TTL,
       })
       await Promise.all(lasting.map((key) => server.store(() => begin(key))))
-      for (const key of lasting) marked.set(key, 0)
+      for (const key of lasting) flagged.set(key, 0)
       await pauseAfter(servers, own.length)
-      if (servers.isClosed || marked.size >= MAX_MARKERS) break
+      if (servers.isClosed || flagged.size >= MAX_MARKERS) break
     }
-    return marked
+    return flagged
   }
 
   /**

@@ -1,7 +1,7 @@
 /**
  * With majority quorums, keeps a forced load's result from outranking a `set` or deletion that was called later:
  *
- * 1. The load's ticket (`../../store/loads/forced-loads.ts`) is dated ahead of the writer's clock.
+ * 1. The load's ticket (`../../store/loads/forced-loads.ts`) is dated ahead of the writing client's clock.
  * 2. The write reaches its quorum without the key's first replica, so it's acknowledged.
  * 3. The first replica hasn't received the write, so it accepts the result, which has the higher version.
  * 4. The others reject the result, but until it's rolled back, reads return it, and read repair spreads it.
