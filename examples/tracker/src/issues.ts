@@ -36,6 +36,10 @@ export class Issues {
     loadMany(this: Issues, ids: number[]) {
       return this.select(ids)
     },
+    // A missing issue may be the next one that's created, so it's removed with the lists.
+    resultTags(this: Issues, issue: Issue | null) {
+      return issue ? [] : [listsOf(this.tenant)]
+    },
   })
   async find(id: number): Promise<Issue | null> {
     const issues = await this.select([id])
@@ -68,14 +72,7 @@ export class Issues {
     return issues.filter((issue) => issue !== null)
   }
 
-  @cacheEvict({
-    result: (self, issue) => [
-      // A client may have requested the new ID before it existed, and that `null` is cached.
-      entryOf(self, 'find', issue.id),
-      entryOf(self.reports, 'summary'),
-      entriesTagged(self.cache, listsOf(self.tenant)),
-    ],
-  })
+  @cacheEvict((self) => [entryOf(self.reports, 'summary'), entriesTagged(self.cache, listsOf(self.tenant))])
   async create(title: string, dueOn: Temporal.PlainDate): Promise<Issue> {
     const [issue] = await this.sql.write<Issue>(
       `insert into mtaio_tracker.issues (tenant, title, due_on) values ($1, $2, $3) returning ${COLUMNS}`,

@@ -105,6 +105,21 @@ for (const [name, write] of Object.entries(WRITES)) {
   })
 }
 
+test('create leaves no stale result if it throws after its insert has committed', async (t) => {
+  const { trackerFor } = await setUp(t)
+  await readAll(trackerFor('acme'))
+  const write = database.write.bind(database)
+  t.mock.method(database, 'write', async (...query: Parameters<typeof write>) => {
+    await write(...query)
+    throw new Error('the connection was lost')
+  })
+
+  await assert.rejects(trackerFor('acme').issues.create('Ship it', MARCH), /the connection was lost/)
+  const cached = await readAll(trackerFor('acme'))
+  assert.match(cached, /Ship it/)
+  assert.equal(cached, await readUncached('acme'))
+})
+
 test("closeAll changes nothing if an issue doesn't exist", async (t) => {
   const { trackerFor } = await setUp(t)
   await trackerFor('acme').issues.create('Ship it', MARCH)
