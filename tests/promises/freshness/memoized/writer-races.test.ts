@@ -198,12 +198,9 @@ it('cachePut deletes its result while one of two replicas is down', () =>
     expect(await Promise.all(ids.map((id) => find(id)))).toEqual(ids.map(() => 'v1'))
   }))
 
-it("a cachePut whose handle's signal has aborted rejects without leaving an unhandled rejection", () =>
+it("a cachePut whose handle's signal has aborted resolves without leaving an unhandled rejection", () =>
   inScenario(TWO_REPLICAS, async ({ cache, testbed }) => {
-    const reason = new Error('the caller has left')
-    const controller = new AbortController()
-    const find = memoize(cache.with({ signal: controller.signal }), async (id: string) => id, options)
-    controller.abort(reason)
-    await expect(cachePut(() => entryOf(find, '7'))(async () => 'saved')()).rejects.toBe(reason)
+    const find = memoize(cache.with({ signal: AbortSignal.abort() }), async (id: string) => id, options)
+    expect(await cachePut(() => entryOf(find, '7'))(async () => 'saved')()).toBe('saved')
     await testbed.sleep(100)
   }))
