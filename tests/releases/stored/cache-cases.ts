@@ -68,6 +68,14 @@ async function findTagged(cache: any, load: Load, name: string): Promise<string>
   })()
 }
 
+/** Returns two versions of one memoized function. Each returns `name` and its version. */
+async function twoVersions(cache: any, load: Load, name: string): Promise<any[]> {
+  const { memoize } = await load('@mtaio/decorators')
+  return [1, 2].map((version) =>
+    memoize(cache, async (_id: number) => `${name} ${version}`, { namespace: 'versioned', keyThis: null, version }),
+  )
+}
+
 const SPREAD = Object.fromEntries(Array.from({ length: 12 }, (_, n) => [n < 9 ? `key:${n}` : `{cart}:${n}`, n]))
 
 export const CACHE_CASES: Record<string, StoredCase> = {
@@ -196,6 +204,18 @@ export const CACHE_CASES: Record<string, StoredCase> = {
       return [before, await findTagged(cache, load, 'computed again')]
     },
     expected: ['recorded', 'computed again'],
+  },
+  "two versions of a memoized result, which one version's invalidate removes": {
+    async write(cache, load) {
+      for (const find of await twoVersions(cache, load, 'recorded')) await find(7)
+    },
+    async read(cache, load) {
+      const [first, second] = await twoVersions(cache, load, 'computed again')
+      const before = [await first(7), await second(7)]
+      await first.invalidate(7)
+      return [...before, await second(7)]
+    },
+    expected: ['recorded 1', 'recorded 2', 'computed again 2'],
   },
   'keys that are spread over three servers': {
     servers: 3,
