@@ -7,5 +7,5 @@ interface TenantService {
 }
 
 /** Caches a method's results in its service's cache, separately for each tenant. */
-export const cachedPerTenant = (options: Omit<WithCacheOptions, 'keyThis'>) =>
+export const cachedPerTenant = (options: WithCacheOptions & { keyThis?: never }) =>
   withCache((self: TenantService) => self.cache, { ...options, keyThis: (self) => self.tenant })
