@@ -20,6 +20,6 @@ body:
     id: versions
     attributes:
       label: Versions
-      placeholder: "@mtaio/core 3.0.0, Node.js 26.15, Valkey 8.0"
+      placeholder: "@mtaio/core 3.1.0, Node.js 26.15, Valkey 8.0"
     validations:
       required: true
