@@ -28,6 +28,7 @@ export const COMMITS = {
   '1.19.4': 'cd09c2b',
   '2.0.0': 'ab1916e',
   '3.0.0': 'ccee1e7',
+  '3.1.0': '3f85121',
 } as const
 
 export type ReleaseVersion = keyof typeof COMMITS
